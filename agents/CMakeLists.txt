@@ -1,6 +1,7 @@
 # Agents are small programs that must answer in about a millisecond.
 add_subdirectory(hooks)
 add_subdirectory(lib)
+add_subdirectory(address)
 add_subdirectory(probes)
 add_subdirectory(tracker)
 
@@ -21,7 +22,7 @@ function(relevo_agent provider type)
   endif()
 endfunction()
 
-relevo_agent(heartbeat IPaddr2 relevo_common_net relevo_common_ipc)
+relevo_agent(heartbeat IPaddr2 relevo_agents_address relevo_common_net relevo_common_ipc)
 relevo_agent(heartbeat Dummy)
 relevo_agent(pacemaker Dummy)
 relevo_agent(relevo healthcheck relevo_agents_probes relevo_common_health relevo_common_net relevo_resmgr_model OpenSSL::SSL)

@@ -180,7 +180,7 @@ int run_host_operation(const Arguments& args) {
   hostd::Handlers handlers;
   for (const auto add : {cluster_admin::add_dlm_handler, doctor::add_handlers, fencing::add_handlers,
                          report_command::add_handlers, service_command::add_handlers, service_command::add_log_handler,
-                         update::add_handlers})
+                         update::add_handlers, vip::add_handlers})
     add(handlers);
   return hostd::client::perform_from_input(handlers, args.words().front());
 }

@@ -2,5 +2,5 @@ relevo_library(cli_doctor SHELL DEPS relevo_cli_hostd_client relevo_cli_hostd_pr
   relevo_cli_supervisor relevo_cli_support relevo_common_base relevo_common_config relevo_common_io relevo_common_net relevo_common_systemd
   relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_doctor relevo_resmgr_edit relevo_resmgr_events_log_file relevo_resmgr_executor
   relevo_resmgr_metadata relevo_resmgr_model relevo_resmgr_scheduler relevo_resmgr_secrets_store relevo_resmgr_status
-  relevo_resmgr_takeover nlohmann_json::nlohmann_json)
+  relevo_resmgr_assignment_hook relevo_resmgr_takeover nlohmann_json::nlohmann_json)
 target_compile_definitions(relevo_cli_doctor PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

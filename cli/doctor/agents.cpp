@@ -8,6 +8,7 @@
 #include "cli/doctor/redfish.hpp"
 #include "cli/doctor/service_files.hpp"
 #include "cli/doctor/service_host.hpp"
+#include "cli/doctor/via_check.hpp"
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
 #include "common/io/file.hpp"
@@ -15,7 +16,8 @@
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/fencing_setup.hpp"
 #include "common/message/codes/general.hpp"
-#include "common/net/find_interface.hpp"
+#include "common/message/codes/via.hpp"
+#include "common/net/host.hpp"
 #include "common/systemd/client.hpp"
 #include "resmgr/doctor/configuration_test.hpp"
 #include "resmgr/doctor/containers.hpp"
@@ -33,6 +35,7 @@
 #include "resmgr/model/redfish.hpp"
 #include "resmgr/model/secret.hpp"
 #include "resmgr/model/unit_name.hpp"
+#include "resmgr/model/via.hpp"
 #include "resmgr/secrets/store/key_files.hpp"
 
 namespace relevo::cli::doctor {
@@ -70,9 +73,10 @@ UserMessage interface_problem(const ResourceCheck& check, takeover::Coverage& co
   // The agent's own validation handles the other forms of the netmask.
   if (!value("netmask").empty() || (!value("cidr_netmask").empty() && prefix.value_or(UINT64_MAX) > 128)) return {};
   coverage.add(takeover::check::interface);
-  const auto nic = value("nic");
-  const auto place = net::find_interface(*ip, nic.substr(0, nic.find(':')),
-                                         prefix ? std::optional(static_cast<std::uint8_t>(*prefix)) : std::nullopt);
+  const auto nic = value("nic").substr(0, value("nic").find(':'));
+  const auto length = prefix ? std::optional(static_cast<std::uint8_t>(*prefix)) : std::nullopt;
+  const auto place = value(model::via_parameter).empty() ? net::find_interface(*ip, nic, length)
+                                                         : net::Host().find_routed_interface(*ip, nic, length);
   if (!place) return place.error().reason;
   return place->link.up && !place->link.lower_up ? msg::doctor::interface_down(place->link.name) : UserMessage();
 }
@@ -135,6 +139,25 @@ void validate(const io::Root& root, const ResourceCheck& check, const edit::Agen
   }
 }
 
+/// Tests whether the node could get the traffic of an address that does not move by ARP.
+void check_traffic(const io::Root& root, const ResourceCheck& check, Clock::time_point deadline, ResourceFacts& facts) {
+  const auto via = model::parse_via(check.parameter(model::via_parameter));
+  if (check.type != "IPaddr2" || !via || (via->hook.empty() && check.is_active)) return;
+  auto parameters = check.parameters;
+  const auto node = check.parameter("CRM_meta_on_node");
+  const auto checked = secrets::substitute_from_files(root, check.id, parameters).status.and_then([&] {
+    return check_via(root, node, parameters, program_timeout(deadline));
+  });
+  if (checked) return;
+  if (checked.error().kind == ErrorKind::try_again) {
+    // This blocks the failover only if the active node does reach the provider.
+    facts.validation_error = msg::via::check_failed(node, checked.error().reason);
+    return;
+  }
+  facts.service.is_exact_test = true;
+  facts.service.configuration_error = msg::via::check_failed(node, checked.error().reason);
+}
+
 /// Returns whether systemd would start the resource. The class `service` prefers a unit to an init script.
 bool is_systemd_unit(const ResourceCheck& check) {
   const auto& agent_class = model::agent_class(check.standard);
@@ -175,6 +198,7 @@ ResourceFacts check_resource(const io::Root& root, const ResourceCheck& check, c
   if ((!facts.files.empty() || !facts.images.empty()) && (coverage.omitted & part::files) == 0)
     coverage.add(part::files);
   if (can_continue() && check.may_test_configuration) test_configuration(host, check, launch, facts.service);
+  if (can_continue()) check_traffic(root, check, deadline, facts);
   if (can_continue() && check.may_validate && agent->has_action("validate-all"))
     validate(root, check, *agent, deadline, facts);
   return facts;

@@ -7,7 +7,7 @@
 #include "cli/service/configuration.hpp"
 #include "cli/support/firewall.hpp"
 #include "common/base/text.hpp"
-#include "common/net/find_interface.hpp"
+#include "common/net/host.hpp"
 #include "resmgr/doctor/containers.hpp"
 #include "resmgr/doctor/firewall_rules.hpp"
 
@@ -29,7 +29,7 @@ class FirewallReader {
           return {.is_unknown = true};
     FirewallFacts facts;
     for (const auto& address : addresses) {
-      const auto place = net::find_interface(parse_ip(address).value_or(Address()), "", std::nullopt);
+      const auto place = net::Host().find_routed_interface(parse_ip(address).value_or(Address()), "", std::nullopt);
       for (const auto* protocol : {"tcp", "udp"})
         if (!place || !add_closed_ports({address, place->link.name, protocol}, facts.closed)) facts.is_unknown = true;
     }

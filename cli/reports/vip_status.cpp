@@ -11,12 +11,14 @@
 #include "common/io/local_time.hpp"
 #include "common/message/codes/vip_command.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/assignment_notices.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
 #include "resmgr/explain/verify_safety.hpp"
+#include "resmgr/model/via.hpp"
 #include "resmgr/status/cluster_view.hpp"
 #include "resmgr/status/dashboard.hpp"
 
@@ -81,6 +83,23 @@ std::vector<std::string> detail_lines(const VipStatus& status, std::int64_t now)
   return out;
 }
 
+void add_confirmation(const cib::Document& document, const status::Dashboard& board, VipStatus& status) {
+  if (model::parse_via(status.via).value_or(model::Via()).hook.empty()) return;
+  status.is_confirmed = false;
+  for (const auto& node : board.nodes) {
+    if (node.name != status.node) continue;
+    const auto state = cib::assignment_state(document, node.full_name, status.id);
+    status.is_confirmed = state == cib::assignment_confirmed;
+    if (state != cib::assignment_confirmed && state != cib::assignment_pending) status.hook_error = state;
+  }
+}
+
+std::string via_line(const VipStatus& status) {
+  if (!status.is_confirmed) return fmt::format("via {}: the network sends no confirmation", status.via);
+  return fmt::format("via {}: {}{}", status.via, *status.is_confirmed ? "confirmed" : "not confirmed",
+                     status.hook_error.empty() ? "" : " (" + status.hook_error + ")");
+}
+
 }  // namespace
 
 std::vector<VipStatus> vip_statuses(session::Session& session) {
@@ -101,7 +120,15 @@ std::vector<VipStatus> vip_statuses(session::Session& session) {
     const auto addresses = edit::virtual_addresses_in(*resource);
     VipStatus one{addresses.empty() ? row.id : addresses.front().text, row.id, row.node, row.state, row.since};
     if (is_copy) one.address = cib::ResourceView(*resource).parameter("ip");
+    one.via = cib::ResourceView(*resource).parameter(model::via_parameter);
+    add_confirmation(document, board, one);
     one.unit_id = edit::vip::failover_unit_id(document, row.id);
+    if (!out.empty() && out.back().unit_id == one.unit_id) {
+      one.checks = out.back().checks;
+      one.priorities = out.back().priorities;
+      out.push_back(std::move(one));
+      continue;
+    }
     for (const auto& script : edit::vip::checks_of(document, one.unit_id))
       one.checks.push_back(edit::vip::check_display_name(script));
     one.priorities = edit::vip::node_priorities(document, row.id);
@@ -129,6 +156,7 @@ std::vector<std::string> status_lines(const std::vector<VipStatus>& all, std::in
                         : one.since > 0  ? fmt::format("{}, for {}", one.node, age_text(now - one.since))
                                          : one.node;
     out.push_back(fmt::format("{:<18} {}", one.address, holder));
+    if (!one.via.empty()) out.push_back(fmt::format("{:<18} {}", "", via_line(one)));
     // The addresses of a group share their checks and priorities, so show those only for the first address.
     if (one.unit_id == previous_unit) continue;
     for (const auto& line : detail_lines(one, now)) out.push_back(fmt::format("{:<18} {}", "", line));
@@ -140,6 +168,9 @@ std::vector<std::string> status_lines(const std::vector<VipStatus>& all, std::in
 nlohmann::json to_json(const VipStatus& status) {
   nlohmann::json out = {
       {"address", status.address}, {"server", status.node}, {"state", status.state}, {"since", status.since}};
+  if (!status.via.empty()) out["via"] = status.via;
+  if (status.is_confirmed) out["confirmed"] = *status.is_confirmed;
+  if (!status.hook_error.empty()) out["error"] = status.hook_error;
   if (!status.checks.empty()) out["checks"] = status.checks;
   for (const auto& one : status.priorities) {
     auto& server = out["priorities"][one.node];

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,9 @@ struct VipStatus {
   std::string unit_id{};              ///< the result of failover_unit_id(); equal for addresses that move together
   std::vector<std::string> checks{};  ///< the checks from `relevo vip check`, in display form
   std::vector<edit::vip::NodePriority> priorities{};
+  std::string via{};                   ///< the parameter of that name
+  std::optional<bool> is_confirmed{};  ///< whether the provider sends the traffic to `node`; set only with a hook
+  std::string hook_error{};
 };
 /// Returns the status of all virtual IPs and of the imported instances without an address.
 [[nodiscard]] std::vector<VipStatus> vip_statuses(session::Session& session);

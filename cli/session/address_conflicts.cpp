@@ -7,7 +7,7 @@
 #include "common/message/codes/session.hpp"
 #include "common/net/addresses.hpp"
 #include "common/net/arp_probe.hpp"
-#include "common/net/find_interface.hpp"
+#include "common/net/host.hpp"
 
 namespace relevo::cli::session {
 namespace {
@@ -45,12 +45,14 @@ edit::AddressProbe address_checker(const std::string& root) {
     result.owner = owner_among_nodes(root, request.ip);
     if (!result.owner.empty()) return result;
     // The interface name may include an address label, as in `eth0:1`.
-    const auto interface =
-        net::find_interface(request.ip, request.interface.substr(0, request.interface.find(':')), request.prefix);
-    if (!interface) {
-      if (interface.error().kind == ErrorKind::not_found) result.interface_error = interface.error().reason;
-      return result;
+    const auto name = request.interface.substr(0, request.interface.find(':'));
+    net::Host host;
+    auto interface = host.find_interface(request.ip, name, request.prefix);
+    if (!interface && interface.error().kind == ErrorKind::not_found) {
+      result.interface_error = interface.error().reason;
+      interface = host.find_routed_interface(request.ip, name, std::nullopt);
     }
+    if (!interface) return result;
     result.reserved = describe_reserved(request.ip, interface->prefix);
     if (!result.reserved.empty()) return result;
     if (const auto list = net::addresses())

@@ -20,7 +20,11 @@ int open_address_removals() {
   std::array<sock_filter, 4> only_removals{{BPF_STMT(BPF_LD | BPF_H | BPF_ABS, offsetof(nlmsghdr, nlmsg_type)),
                                             BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, htons(RTM_DELADDR), 0, 1),
                                             BPF_STMT(BPF_RET | BPF_K, UINT32_MAX), BPF_STMT(BPF_RET | BPF_K, 0)}};
-  return open_events(RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR, only_removals);
+  const int socket = open_events(RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR, only_removals);
+  // The default buffer would lose the sender of all but the first 250 removals of a burst.
+  constexpr int buffer_size = 2 << 20;
+  ::setsockopt(socket, SOL_SOCKET, SO_RCVBUFFORCE, &buffer_size, sizeof buffer_size);
+  return socket;
 }
 
 std::vector<AddressRemoval> read_address_removals(int socket) {

@@ -76,10 +76,12 @@ ErrorKind kind_of(int error) {
   }
 }
 
-Status change(std::uint16_t type, std::uint16_t flags, const InterfaceAddress& address,
+Status change(Netlink* netlink, std::uint16_t type, std::uint16_t flags, const InterfaceAddress& address,
               const std::string& interface_name, MessageCode<4> failure) {
-  auto netlink = Netlink::open();
-  if (!netlink) return pass(netlink.error());
+  if (netlink == nullptr) {
+    auto own = Netlink::open();
+    return own ? change(&*own, type, flags, address, interface_name, failure) : pass(own.error());
+  }
   Request request(type, flags);
   fill(request, address, type == RTM_NEWADDR);
   if (auto done = netlink->change(request); !done) {
@@ -105,16 +107,16 @@ Result<std::vector<InterfaceAddress>> addresses() {
   return list;
 }
 
-Status add_address(const InterfaceAddress& address, const std::string& interface_name) {
-  return change(RTM_NEWADDR, NLM_F_CREATE | NLM_F_EXCL, address, interface_name, msg::net::add_address_failed);
+Status add_address(const InterfaceAddress& address, const std::string& interface_name, Netlink* socket) {
+  return change(socket, RTM_NEWADDR, NLM_F_CREATE | NLM_F_EXCL, address, interface_name, msg::net::add_address_failed);
 }
 
-Status extend_address(const InterfaceAddress& address, const std::string& interface_name) {
-  return change(RTM_NEWADDR, NLM_F_REPLACE, address, interface_name, msg::net::renew_address_failed);
+Status extend_address(const InterfaceAddress& address, const std::string& interface_name, Netlink* socket) {
+  return change(socket, RTM_NEWADDR, NLM_F_REPLACE, address, interface_name, msg::net::renew_address_failed);
 }
 
-Status remove_address(const InterfaceAddress& address, const std::string& interface_name) {
-  return change(RTM_DELADDR, 0, address, interface_name, msg::net::remove_address_failed);
+Status remove_address(const InterfaceAddress& address, const std::string& interface_name, Netlink* socket) {
+  return change(socket, RTM_DELADDR, 0, address, interface_name, msg::net::remove_address_failed);
 }
 
 bool in_network(const Address& address, const Address& network, std::uint8_t prefix) {

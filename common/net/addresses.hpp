@@ -11,6 +11,8 @@
 
 namespace relevo::net {
 
+class Netlink;
+
 /// A lifetime without an end.
 constexpr std::uint32_t forever = 0xffffffffU;
 
@@ -32,13 +34,14 @@ struct InterfaceAddress {
 
 /// All addresses of both families, in the kernel's order.
 Result<std::vector<InterfaceAddress>> addresses();
+/// Without `socket`, each of these changes opens its own.
 /// Errors: exists, permission, failed; each names address and `interface_name`.
-Status add_address(const InterfaceAddress& address, const std::string& interface_name);
+Status add_address(const InterfaceAddress& address, const std::string& interface_name, Netlink* socket = nullptr);
 /// Sets the lifetimes of an address that exists. The kernel adds a missing one: look first, under a lock that keeps
 /// whoever removes it waiting (lease.hpp).
-Status extend_address(const InterfaceAddress& address, const std::string& interface_name);
+Status extend_address(const InterfaceAddress& address, const std::string& interface_name, Netlink* socket = nullptr);
 /// Errors: not_found, permission, failed.
-Status remove_address(const InterfaceAddress& address, const std::string& interface_name);
+Status remove_address(const InterfaceAddress& address, const std::string& interface_name, Netlink* socket = nullptr);
 
 /// `address` lies in the network of `network`/`prefix`.
 [[nodiscard]] bool in_network(const Address& address, const Address& network, std::uint8_t prefix);

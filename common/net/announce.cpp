@@ -160,7 +160,13 @@ bool has_neighbors(const Link& link) { return !link.loopback && link.arp && !lin
 
 }  // namespace
 
-int open_arp_socket() { return ::socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC, 0); }
+int open_arp_socket() {
+  const int socket = ::socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+  // The default buffer holds the announcements of about 130 addresses, and a slow interface would drop the others.
+  constexpr int buffer_size = 4 << 20;
+  ::setsockopt(socket, SOL_SOCKET, SO_SNDBUFFORCE, &buffer_size, sizeof buffer_size);
+  return socket;
+}
 
 Status announce(const Link& link, const Address& ip, int arp_socket) {
   if (!has_neighbors(link)) return {};

@@ -35,6 +35,19 @@ std::vector<GuardedLease> decode_guarded_leases(std::string_view message) {
   return leases;
 }
 
+std::string encode_lease_extension(const LeaseExtension& extension) {
+  return fmt::format("* {} {}", to_ms(extension.from.time_since_epoch()), to_ms(extension.to.time_since_epoch()));
+}
+
+std::optional<LeaseExtension> decode_lease_extension(std::string_view message) {
+  const auto parts = words(message.starts_with("* ") ? message : "");
+  if (parts.size() != 3) return std::nullopt;
+  const auto from = parse_uint(parts[1]), to = parse_uint(parts[2]);
+  if (!from || !to) return std::nullopt;
+  using Time = std::chrono::steady_clock::time_point;
+  return LeaseExtension{Time(std::chrono::milliseconds(*from)), Time(std::chrono::milliseconds(*to))};
+}
+
 std::string encode_cut_off_message(const CutOffMessage& message) {
   const auto& rule = message.rule;
   std::string text(cut_off_message_name);

@@ -36,6 +36,17 @@ struct GuardedLease {
 /// Skips invalid lines.
 [[nodiscard]] std::vector<GuardedLease> decode_guarded_leases(std::string_view message);
 
+/// Renews all leases of the previous round at once, which are those that end at `from`.
+struct LeaseExtension {
+  std::chrono::steady_clock::time_point from, to;
+};
+/// The first byte of a guard that understands a LeaseExtension. An older guard sends 0.
+constexpr char guard_with_extensions = 1;
+
+[[nodiscard]] std::string encode_lease_extension(const LeaseExtension& extension);
+/// Returns nothing for any other message.
+[[nodiscard]] std::optional<LeaseExtension> decode_lease_extension(std::string_view message);
+
 /// The message that tells the guard what to do when its node is cut off.
 struct CutOffMessage {
   CutOffRule rule;

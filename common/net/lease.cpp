@@ -3,7 +3,7 @@
 
 #include <dirent.h>
 #include <fcntl.h>
-#include <net/if.h>
+#include <poll.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -15,18 +15,20 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/general.hpp"
+#include "common/net/host.hpp"
 #include "common/net/netlink.hpp"
 
 namespace relevo::net {
 namespace {
 
-/// The open record, locked; -1 when there is none or, without `wait`, when somebody else has it.
-int lock_record(const std::string& path, bool wait) {
+/// Returns the open and locked record, or -1 if there is none. During an upgrade, this code can run beside the resource
+/// manager of release 0.3.0, which locks each record instead of taking a RenewalLock.
+int lock_record(const std::string& path) {
   for (;;) {
     const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
     if (fd < 0) return -1;
     int locked = -1;
-    do locked = ::flock(fd, wait ? LOCK_EX : LOCK_EX | LOCK_NB);
+    do locked = ::flock(fd, LOCK_EX);
     while (locked != 0 && errno == EINTR);
     struct stat info{};
     // Replaced or removed between opening and locking: a lock on what nobody finds any more is worth nothing.
@@ -49,12 +51,62 @@ std::optional<LeaseRecord> read_record(int fd) {
   return LeaseRecord{*ip, static_cast<std::uint8_t>(*prefix), parts[2], std::chrono::seconds(*lease)};
 }
 
+/// Only root may open the file, because any reader could lock it and so block every stop.
+int open_lock_file(const std::string& folder, int flags) {
+  return ::open((folder + "/renewal.lock").c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW | flags, 0600);
+}
+
+/// It only tests the lock. If it took the lock, a stop that is paused could let all other leases expire.
+void wait_for_renewals(const std::string& folder) {
+  const io::Fd file(open_lock_file(folder, 0));
+  for (;; ::poll(nullptr, 0, 1)) {
+    struct flock lock{};
+    lock.l_type = F_WRLCK;
+    if (::fcntl(file.get(), F_OFD_GETLK, &lock) != 0 || lock.l_type == F_UNLCK) return;
+  }
+}
+
 }  // namespace
 
-HeldLease::HeldLease(HeldLease&& other) noexcept
-    : fd_(std::exchange(other.fd_, -1)), record_(std::move(other.record_)) {}
-HeldLease::~HeldLease() {
-  if (fd_ >= 0) ::close(fd_);
+RenewalLock::RenewalLock(const std::string& folder) : file_(open_lock_file(folder, O_CREAT)) {
+  struct flock lock{};
+  lock.l_type = F_RDLCK;
+  if (::fcntl(file_.get(), F_OFD_SETLK, &lock) != 0) file_.reset();
+}
+
+/// A process that is forked meanwhile shares the open file, so closing it would not release the lock.
+RenewalLock::~RenewalLock() {
+  struct flock lock{};
+  lock.l_type = F_UNLCK;
+  ::fcntl(file_.get(), F_OFD_SETLK, &lock);
+}
+
+bool LeaseRecords::is_current() {
+  struct stat info{};
+  ::stat(folder_.c_str(), &info);
+  const auto time = std::chrono::seconds(info.st_ctim.tv_sec) + std::chrono::nanoseconds(info.st_ctim.tv_nsec);
+  if (std::exchange(change_time_, time) == time && info.st_ctim.tv_nsec != 0) return is_reliable_;
+  change_seen_ = std::chrono::steady_clock::now();
+  return is_reliable_ = false;
+}
+
+const std::map<std::string, LeaseRecord>& LeaseRecords::read() {
+  if (is_current()) return records_;
+  // Two changes within one tick of the kernel's clock give the directory the same time.
+  constexpr auto longest_tick = std::chrono::milliseconds(100);
+  const bool has_tick_passed = std::chrono::steady_clock::now() - change_seen_ > longest_tick;
+  auto names = leased_resources(folder_);
+  is_reliable_ = has_tick_passed && !names.empty();
+  // A listing can miss a record that is being replaced.
+  for (const auto& [resource, record] : std::exchange(records_, {})) names.push_back(resource);
+  for (const auto& name : names) {
+    if (records_.contains(name)) continue;
+    if (auto record = read_lease(folder_, name))
+      records_.emplace(name, std::move(*record));
+    else
+      is_reliable_ = false;
+  }
+  return records_;
 }
 
 std::string lease_path(const std::string& folder, const std::string& resource) {
@@ -74,7 +126,7 @@ Status write_lease(const std::string& folder, const std::string& resource, const
   if (fd < 0) return fail(msg::general::context(temporary, errno_text(errno)));
   const auto written = ::write(fd, line.data(), line.size());
   ::close(fd);
-  const int replaced = lock_record(path, true);
+  const int replaced = lock_record(path);
   // No fsync: after a power cut the address is gone as well.
   const bool done = written == static_cast<ssize_t>(line.size()) && ::rename(temporary.c_str(), path.c_str()) == 0;
   const int error = errno;
@@ -106,28 +158,21 @@ std::vector<std::string> leased_resources(const std::string& folder) {
   return resources;
 }
 
-std::optional<HeldLease> try_hold_lease(const std::string& folder, const std::string& resource) {
-  const int fd = lock_record(lease_path(folder, resource), false);
-  if (fd < 0) return std::nullopt;
-  auto record = read_record(fd);
-  if (record) return HeldLease(fd, std::move(*record));
-  ::close(fd);
-  return std::nullopt;
-}
-
 void remove_lease(const std::string& folder, const std::string& resource) {
   const auto path = lease_path(folder, resource);
-  const int held = lock_record(path, true);
+  const int held = lock_record(path);
   ::unlink(path.c_str());
   if (held >= 0) ::close(held);
+  wait_for_renewals(folder);
 }
 
-const InterfaceAddress* find_leased(const std::vector<InterfaceAddress>& list, const LeaseRecord& record) {
-  const auto interface = static_cast<int>(::if_nametoindex(record.interface_name.c_str()));
-  for (const auto& address : list) {
-    const bool here = interface == 0 || address.interface == interface;
-    if (here && address.ip == record.ip && address.prefix == record.prefix) return &address;
-  }
+const InterfaceAddress* find_leased(Host& host, const LeaseRecord& record) {
+  const auto& all = host.addresses();
+  if (!all) return nullptr;
+  const auto* link = host.find_link(record.interface_name);
+  for (auto one = all->lower_bound(record.ip); one != all->end() && one->first == record.ip; ++one)
+    if ((link == nullptr || one->second.interface == link->index) && one->second.prefix == record.prefix)
+      return &one->second;
   return nullptr;
 }
 

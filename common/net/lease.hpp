@@ -2,13 +2,17 @@
 #pragma once
 
 #include <chrono>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "common/io/fd.hpp"
 #include "common/net/addresses.hpp"
 
 namespace relevo::net {
+
+class Host;
 
 struct LeaseRecord {
   Address ip;
@@ -17,21 +21,37 @@ struct LeaseRecord {
   std::chrono::seconds lease{0};
 };
 
-/// A record that nobody else can replace or remove while this object lives. Renewing an address that is gone adds it
-/// (the kernel does so), so whoever renews looks and renews under this lock, and whoever removes the address removes
-/// the record first, under the same lock.
-class HeldLease {
+/// Keeps every stop from removing its address while this object lives. Taking the lock never waits.
+///
+/// The kernel adds a missing address when it is renewed. A renewal therefore takes this lock before it reads the
+/// records. A stop removes its record, waits until the lock is free, and only then removes the address.
+class RenewalLock {
  public:
-  HeldLease(HeldLease&& other) noexcept;
-  HeldLease& operator=(HeldLease&&) = delete;
-  ~HeldLease();
-  [[nodiscard]] const LeaseRecord& record() const { return record_; }
+  explicit RenewalLock(const std::string& folder);
+  ~RenewalLock();
+  RenewalLock(const RenewalLock&) = delete;
+  RenewalLock& operator=(const RenewalLock&) = delete;
+  [[nodiscard]] bool is_held() const { return file_.valid(); }
 
  private:
-  friend std::optional<HeldLease> try_hold_lease(const std::string& folder, const std::string& resource);
-  HeldLease(int fd, LeaseRecord record) : fd_(fd), record_(std::move(record)) {}
-  int fd_;
-  LeaseRecord record_;
+  io::Fd file_;
+};
+
+/// All lease records of a directory. They are read again only after the directory has changed.
+class LeaseRecords {
+ public:
+  explicit LeaseRecords(std::string folder) : folder_(std::move(folder)) {}
+  /// Returns whether the last result of read() is certain to be current.
+  [[nodiscard]] bool is_current();
+  /// Returns the records by resource.
+  const std::map<std::string, LeaseRecord>& read();
+
+ private:
+  std::string folder_;
+  std::map<std::string, LeaseRecord> records_;
+  std::chrono::nanoseconds change_time_{};
+  std::chrono::steady_clock::time_point change_seen_;
+  bool is_reliable_ = false;
 };
 
 /// `folder`/lease-`resource`.
@@ -44,7 +64,7 @@ class HeldLease {
 [[nodiscard]] inline std::string given_up_path(const std::string& folder, const std::string& resource) {
   return folder + "/given-up-" + resource;
 }
-/// Waits while the record that it replaces is held.
+/// Creates or replaces a record atomically.
 Status write_lease(const std::string& folder, const std::string& resource, const LeaseRecord& record);
 /// Nothing when there is no record, or none that can be read.
 [[nodiscard]] std::optional<LeaseRecord> read_lease(const std::string& folder, const std::string& resource);
@@ -54,11 +74,9 @@ Status write_lease(const std::string& folder, const std::string& resource, const
 constexpr const char* route_guard_option = "--route-guard";
 /// How long the resource manager tries to put back an address that a network manager has removed.
 constexpr std::chrono::seconds restoration_time{1};
-/// Never waits: nothing, too, when the record is being replaced or removed.
-[[nodiscard]] std::optional<HeldLease> try_hold_lease(const std::string& folder, const std::string& resource);
-/// Waits while the record is held: nobody renews the address after this.
+/// Waits for a renewal in progress. The address is not renewed after this.
 void remove_lease(const std::string& folder, const std::string& resource);
-/// The address of the record among `list`: on its interface, or wherever it is when that has another name now.
-[[nodiscard]] const InterfaceAddress* find_leased(const std::vector<InterfaceAddress>& list, const LeaseRecord& record);
+/// The address of the record: on its interface, or wherever it is when that has another name now.
+[[nodiscard]] const InterfaceAddress* find_leased(Host& host, const LeaseRecord& record);
 
 }  // namespace relevo::net

@@ -189,13 +189,12 @@ Status Netlink::query(Request& request, const std::function<void(const nlmsghdr*
     header->nlmsg_seq = ++sequence_;
     if (::send(socket_, header, header->nlmsg_len, 0) < 0) return failed(errno);
     while (!answer.ended) {
-      std::vector<char> part(32768);  // as much as the kernel puts into one part
+      std::array<char, 32768> part;  // as much as the kernel puts into one part
       const auto n = ::recv(socket_, part.data(), part.size(), MSG_TRUNC);
       if (n < 0 && errno == EINTR) continue;
       if (n < 0) return failed(errno);
       if (static_cast<std::size_t>(n) > part.size()) return failed(ENOSPC);
-      part.resize(static_cast<std::size_t>(n));
-      answer.take(std::move(part), sequence_);
+      answer.take({part.begin(), part.begin() + n}, sequence_);
     }
     if (answer.error != 0) return failed(answer.error);
     if (answer.interrupted) continue;

@@ -208,8 +208,12 @@ void reattach_routes(const std::string& directory, const Address& ip) {
 int open_route_events(bool with_removals) {
   // Each renewal of a lease causes an RTM_NEWADDR, which must not wake the reader.
   const auto unwanted = htons(with_removals ? RTM_NEWADDR : RTM_DELROUTE);
-  std::array<sock_filter, 4> filter{{BPF_STMT(BPF_LD | BPF_H | BPF_ABS, offsetof(nlmsghdr, nlmsg_type)),
-                                     BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, unwanted, 1, 0),
+  // Nor must the local route of each new address.
+  std::array<sock_filter, 7> filter{{BPF_STMT(BPF_LD | BPF_H | BPF_ABS, offsetof(nlmsghdr, nlmsg_type)),
+                                     BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, unwanted, 4, 0),
+                                     BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, htons(RTM_NEWROUTE), 0, 2),
+                                     BPF_STMT(BPF_LD | BPF_B | BPF_ABS, sizeof(nlmsghdr) + offsetof(rtmsg, rtm_table)),
+                                     BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, RT_TABLE_LOCAL, 1, 0),
                                      BPF_STMT(BPF_RET | BPF_K, UINT32_MAX), BPF_STMT(BPF_RET | BPF_K, 0)}};
   return open_events(with_removals ? RTMGRP_IPV4_ROUTE | RTMGRP_IPV4_IFADDR : RTMGRP_IPV4_ROUTE, filter);
 }

@@ -64,4 +64,22 @@ Status probe_tcp(const Address& target, Duration limit, const ProbeExchange& exc
   return connected && exchange ? exchange(socket.fd, deadline) : connected;
 }
 
+int bind_to_all_addresses(std::uint16_t port) {
+  constexpr int type = SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, on = 1, off = 0;
+  int socket = ::socket(AF_INET6, type, 0);
+  // The IPv4 wildcard address has its family and its port at the same offsets.
+  sockaddr_in6 any{};
+  any.sin6_family = socket >= 0 ? AF_INET6 : AF_INET;
+  any.sin6_port = htons(port);
+  if (socket < 0) socket = ::socket(AF_INET, type, 0);
+  if (socket < 0) return -1;
+  ::setsockopt(socket, IPPROTO_IPV6, IPV6_V6ONLY, &off, sizeof off);
+  ::setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+  if (::bind(socket, reinterpret_cast<const sockaddr*>(&any), sizeof any) == 0) return socket;
+  const int error = errno;
+  ::close(socket);
+  errno = error;
+  return -1;
+}
+
 }  // namespace relevo::net

@@ -20,4 +20,7 @@ Status probe_tcp(const Address& target, Duration limit, const ProbeExchange& exc
 /// Waits for one of the events of poll(2). Returns false at the deadline.
 [[nodiscard]] bool is_ready_by(int socket, short events, ProbeDeadline deadline);
 
+/// Returns a non-blocking TCP socket that is bound to all IPv4 and IPv6 addresses, or -1 with errno set.
+[[nodiscard]] int bind_to_all_addresses(std::uint16_t port);
+
 }  // namespace relevo::net

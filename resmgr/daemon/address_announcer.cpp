@@ -3,7 +3,9 @@
 
 #include "common/io/file.hpp"
 #include "common/net/announce.hpp"
+#include "common/net/host.hpp"
 #include "common/net/lease.hpp"
+#include "resmgr/model/via.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -16,34 +18,44 @@ constexpr Duration announce_interval = std::chrono::milliseconds(200);
 void AddressAnnouncer::announce_claim(const controller::Claim& claim) {
   const auto& started = claim.started;
   const auto count = started.parameters.find("arp_count");
-  const bool is_silent = count != started.parameters.end() && count->second == "0";
-  const auto address = announce(started.resource, is_silent);
-  if (address.empty()) return;
-  if (claim.was_contested) (void)io::write_file_durably(net::claim_path(lease_dir_, address), "", 0644);
-  if (is_silent) return;
-  if (remaining_.empty()) timer_.after(announce_interval, [this] { repeat(); });
-  remaining_[started.resource] = repetitions;
+  const auto via = started.parameters.find(model::via_parameter);
+  const bool is_silent = (count != started.parameters.end() && count->second == "0") ||
+                         (via != started.parameters.end() && via->second != "arp");
+  // The claims that arrive together share one listing of the addresses.
+  if (new_.empty())
+    first_timer_.after(std::chrono::milliseconds(2), [this] {
+      announce(new_);
+      if (repeated_.empty()) repeat_timer_.after(announce_interval, [this] { repeat(); });
+      for (const auto& [resource, pending] : std::exchange(new_, {})) repeated_[resource] = pending;
+    });
+  auto& pending = new_[started.resource];
+  pending = {is_silent ? 0 : 1 + repetitions, pending.was_contested || claim.was_contested};
 }
 
-/// Holds the lock of the lease record while it announces. A stop takes that lock and removes the record first, so an
-/// address that has moved to another node is never announced.
-std::string AddressAnnouncer::announce(const std::string& resource, bool is_silent) {
-  const auto lease = net::try_hold_lease(lease_dir_, resource);
-  if (!lease) return {};
-  const auto& record = lease->record();
-  const auto all = net::addresses();
-  if (!all || net::find_leased(*all, record) == nullptr) return {};
-  if (!arp_socket_.valid()) arp_socket_.reset(net::open_arp_socket());
-  // A send error is ignored, because the announcement is repeated.
-  if (const auto link = net::find_link(record.interface_name); link && !is_silent)
-    (void)net::announce(*link, record.ip, arp_socket_.get());
-  return ip_text(record.ip);
+/// A stop removes the lease record and waits for the lock, so an address that has moved is never announced.
+void AddressAnnouncer::announce(std::map<std::string, Pending>& claims) {
+  const net::RenewalLock lock(lease_dir_);
+  net::Host host;
+  for (auto& [resource, pending] : claims) {
+    const auto record = net::read_lease(lease_dir_, resource);
+    const auto* address = record ? net::find_leased(host, *record) : nullptr;
+    const auto* link = address != nullptr ? host.find_link(address->interface) : nullptr;
+    if (link == nullptr) {
+      pending.remaining = 0;
+      continue;
+    }
+    if (std::exchange(pending.was_contested, false))
+      (void)io::write_file_durably(net::claim_path(lease_dir_, ip_text(address->ip)), "", 0644);
+    if (!arp_socket_.valid()) arp_socket_.reset(net::open_arp_socket());
+    // A send error is ignored, because the announcement is repeated.
+    if (pending.remaining-- > 0) (void)net::announce(*link, address->ip, arp_socket_.get());
+  }
+  std::erase_if(claims, [](const auto& one) { return one.second.remaining <= 0; });
 }
 
 void AddressAnnouncer::repeat() {
-  for (auto& [resource, remaining] : remaining_) remaining = announce(resource, false).empty() ? 0 : remaining - 1;
-  std::erase_if(remaining_, [](const auto& one) { return one.second == 0; });
-  if (!remaining_.empty()) timer_.after(announce_interval, [this] { repeat(); });
+  announce(repeated_);
+  if (!repeated_.empty()) repeat_timer_.after(announce_interval, [this] { repeat(); });
 }
 
 }  // namespace relevo::resmgr

@@ -15,21 +15,24 @@ namespace relevo::resmgr {
 class AddressAnnouncer {
  public:
   /// `lease_dir` is the directory of IPaddr2's lease records. Resources without a record are ignored.
-  AddressAnnouncer(io::Loop& loop, std::string lease_dir) : lease_dir_(std::move(lease_dir)), timer_(loop) {}
+  AddressAnnouncer(io::Loop& loop, std::string lease_dir) : lease_dir_(std::move(lease_dir)), first_timer_(loop), repeat_timer_(loop) {}
 
   /// Announces the resource's address now and twice more, because a packet may be lost. `arp_count=0` disables that.
   /// If another node also had the address, a marker file tells the tracker to run its notify scripts again.
   void announce_claim(const controller::Claim& claim);
 
  private:
-  /// Sends one announcement, unless `is_silent`. Returns the address, or an empty string if this node does not have it.
-  std::string announce(const std::string& resource, bool is_silent);
+  struct Pending {
+    int remaining = 0;  ///< announcements
+    bool was_contested = false;
+  };
+  void announce(std::map<std::string, Pending>& claims);
   void repeat();
 
   std::string lease_dir_;
-  io::Timer timer_;
+  io::Timer first_timer_, repeat_timer_;
   io::Fd arp_socket_;  ///< stays open, because a close for each of many addresses would let their leases expire
-  std::map<std::string, int> remaining_;  ///< the number of remaining announcements, by resource
+  std::map<std::string, Pending> new_, repeated_;  ///< by resource
 };
 
 }  // namespace relevo::resmgr

@@ -1,11 +1,10 @@
 // Decides whether a missing address is put back, and adds it as it was last seen.
 #include "resmgr/daemon/address_restorer.hpp"
 
-#include <net/if.h>
-
 #include <algorithm>
+#include <set>
 
-#include "common/net/links.hpp"
+#include "common/net/host.hpp"
 #include "common/net/source_routes.hpp"
 
 namespace relevo::resmgr {
@@ -26,22 +25,47 @@ void AddressRestorer::note_renewal(const std::string& resource, const net::Inter
   entry.must_be_secondary = entry.must_be_secondary || address.is_secondary;
 }
 
-void AddressRestorer::note_removals(const std::vector<net::AddressRemoval>& removals, Instant now) {
-  if (entries_.empty()) return;
-  for (const auto& removal : removals) {
-    const bool is_by_manager = net::is_network_manager(removal.sender);
-    if (is_by_manager && removal.sender != 0) last_reconfiguration_ = now;
-    for (auto& [resource, entry] : entries_)
-      if (entry.address.ip == removal.ip) entry.is_removed_by_manager = is_by_manager;
-  }
+void AddressRestorer::note_extension(Instant from, Instant to) {
+  for (auto& [resource, entry] : entries_)
+    if (entry.lease_end == from) entry.lease_end = to;
 }
 
-void AddressRestorer::keep_only(const std::vector<std::string>& resources) {
-  std::erase_if(entries_, [&](const auto& entry) { return !std::ranges::binary_search(resources, entry.first); });
+void AddressRestorer::note_removals(const std::vector<net::AddressRemoval>& removals, Instant now) {
+  if (entries_.empty() || removals.empty()) return;
+  std::map<std::uint32_t, bool> is_manager;
+  std::map<Address, bool> is_by_manager;
+  for (const auto& removal : removals) {
+    const auto [sender, is_new] = is_manager.try_emplace(removal.sender);
+    if (is_new) sender->second = net::is_network_manager(removal.sender);
+    if (sender->second && removal.sender != 0) last_reconfiguration_ = now;
+    is_by_manager[removal.ip] = sender->second;
+  }
+  for (auto& [resource, entry] : entries_)
+    if (const auto found = is_by_manager.find(entry.address.ip); found != is_by_manager.end())
+      entry.is_removed_by_manager = found->second;
+}
+
+void AddressRestorer::begin_round(net::Host& host, const std::map<std::string, net::LeaseRecord>& records) {
+  // A virtual IP that is starting has no record yet, but a lifetime of a few seconds.
+  constexpr std::uint32_t min_lifetime = 10;
+  std::set<Address> lasting;
+  for (const auto& [ip, address] : *host.addresses())
+    if (address.valid_lft >= min_lifetime && !net::is_link_local(ip)) lasting.emplace_hint(lasting.end(), ip);
+  for (const auto& [resource, record] : records) lasting.erase(record.ip);
+  // A stop removes the record before the address.
+  for (const auto& [resource, entry] : entries_) lasting.erase(entry.address.ip);
+  own_.clear();
+  for (const auto& [ip, address] : *host.addresses())
+    if (lasting.contains(ip)) own_.push_back(address);
+}
+
+bool AddressRestorer::is_busy(Instant now) const {
+  return (last_reconfiguration_ && now - *last_reconfiguration_ <= reordering_period) ||
+         (last_restoration_ && now - *last_restoration_ <= restoration_period);
 }
 
 AddressRestorer::Outcome AddressRestorer::restore(const std::string& resource, const net::LeaseRecord& record,
-                                                  const std::vector<net::InterfaceAddress>& all, Instant now) {
+                                                  net::Host& host, Instant now) {
   const auto found = entries_.find(resource);
   if (found == entries_.end()) return Outcome::lost;
   auto& entry = found->second;
@@ -57,17 +81,18 @@ AddressRestorer::Outcome AddressRestorer::restore(const std::string& resource, c
     return Outcome::lost;
   }
   // A manager can also delete the interface or disable IPv6 on it for a moment.
-  const auto interface = static_cast<int>(::if_nametoindex(record.interface_name.c_str()));
-  if (has_lost_own_address(entry, interface, all, now) || !add(entry, record, now)) return Outcome::try_again;
+  const auto* link = host.find_link(record.interface_name);
+  if (link == nullptr || has_lost_own_address(entry, link->index, now) || !add(entry, record, host, now)) return Outcome::try_again;
   entry.awaits_own_address = false;
   entry.restorations.push_back(now);
+  last_restoration_ = now;
   entry.missing_since.reset();
   entry.is_removed_by_manager.reset();
   return Outcome::restored;
 }
 
 bool AddressRestorer::complete(const std::string& resource, const net::LeaseRecord& record,
-                               const net::InterfaceAddress& address, const std::vector<net::InterfaceAddress>& all,
+                               const net::InterfaceAddress& address, net::Host& host,
                                Instant now) {
   // The first round must already see the host's own address, because it can be gone by the second one.
   auto& entry = entries_[resource];
@@ -76,47 +101,39 @@ bool AddressRestorer::complete(const std::string& resource, const net::LeaseReco
   entry.awaits_own_address = false;
   const bool was_restored = !entry.restorations.empty() && now - entry.restorations.back() < restoration_period;
   if (was_restored) net::reattach_routes(record_dir_, address.ip);
-  if (has_lost_own_address(entry, address.interface, all, now) && was_restored) {
+  if (has_lost_own_address(entry, address.interface, now) && was_restored) {
     entry.awaits_own_address = net::remove_address(address, record.interface_name).has_value();
     return entry.awaits_own_address;
   }
   // If the host's own address was added again after this one, the kernel uses this one as the source of connections.
   const auto is_own_behind_it = [&](const net::InterfaceAddress& other) {
     return other.is_secondary && other.interface == address.interface && other.prefix == address.prefix &&
-           net::in_network(other.ip, address.ip, address.prefix) && is_own(other);
+           net::in_network(other.ip, address.ip, address.prefix);
   };
   if (!entry.must_be_secondary || address.is_secondary || now >= entry.lease_end || !last_reconfiguration_ ||
-      now - *last_reconfiguration_ > reordering_period || std::ranges::none_of(all, is_own_behind_it))
+      now - *last_reconfiguration_ > reordering_period || std::ranges::none_of(own_, is_own_behind_it))
     return false;
   const auto link = net::find_link(record.interface_name);
   if (!link || !net::promote_secondaries(*link)) return false;
   if (const auto routes = net::source_routes()) net::detach_routes(record_dir_, address, *routes);
-  if (net::remove_address(address, link->name) && add(entry, record, now))
+  if (net::remove_address(address, link->name) && add(entry, record, host, now))
     net::reattach_routes(record_dir_, address.ip);
   return true;
 }
 
-bool AddressRestorer::is_own(const net::InterfaceAddress& address) const {
-  // A virtual IP that has just started has no entry yet, but a lifetime of a few seconds.
-  constexpr std::uint32_t min_lifetime = 10;
-  return address.valid_lft >= min_lifetime && !net::is_link_local(address.ip) &&
-         std::ranges::none_of(entries_, [&](const auto& one) { return one.second.address.ip == address.ip; });
-}
-
 /// Without its own address, the host may be unreachable for the other nodes, which then take over. A virtual IP that
 /// was put back on that interface would be active twice.
-bool AddressRestorer::has_lost_own_address(Entry& entry, int interface, const std::vector<net::InterfaceAddress>& all,
-                                           Instant now) const {
-  const bool has_one = std::ranges::any_of(all, [&](const net::InterfaceAddress& other) {
-    return other.interface == interface && other.ip.family == entry.address.ip.family && is_own(other);
+bool AddressRestorer::has_lost_own_address(Entry& entry, int interface, Instant now) const {
+  const bool has_one = std::ranges::any_of(own_, [&](const net::InterfaceAddress& other) {
+    return other.interface == interface && other.ip.family == entry.address.ip.family;
   });
   if (has_one) entry.own_address_seen = now;
   return !has_one && entry.own_address_seen && now - *entry.own_address_seen < restoration_period;
 }
 
-bool AddressRestorer::add(Entry& entry, const net::LeaseRecord& record, Instant now) {
-  const auto link = net::find_link(record.interface_name);
-  if (!link) return false;
+bool AddressRestorer::add(Entry& entry, const net::LeaseRecord& record, net::Host& host, Instant now) {
+  const auto* link = host.find_link(record.interface_name);
+  if (link == nullptr) return false;
   auto address = entry.address;
   address.interface = link->index;
   // The address was in use here a moment ago, and duplicate address detection would take a second.
@@ -124,8 +141,8 @@ bool AddressRestorer::add(Entry& entry, const net::LeaseRecord& record, Instant 
   address.valid_lft =
       static_cast<std::uint32_t>(std::chrono::ceil<std::chrono::seconds>(entry.lease_end - now).count());
   if (address.preferred_lft != 0) address.preferred_lft = address.valid_lft;
-  if (address.ip.family == Address::Family::v4) net::promote_secondaries(*link);
-  const auto added = net::add_address(address, link->name);
+  if (address.ip.family == Address::Family::v4) host.promote_secondaries(*link);
+  const auto added = host.add_address(address, link->name);
   return added || added.error().kind == ErrorKind::exists;
 }
 

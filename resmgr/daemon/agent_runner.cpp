@@ -11,6 +11,7 @@
 #include "common/io/installation.hpp"
 #include "common/message/codes/resmgrd.hpp"
 #include "common/message/codes/self_fencing.hpp"
+#include "resmgr/daemon/address_batches.hpp"
 #include "resmgr/daemon/agent_loader.hpp"
 #include "resmgr/daemon/agent_process.hpp"
 #include "resmgr/daemon/descriptor_budget.hpp"
@@ -33,6 +34,7 @@ using executor::RunToken;
 executor::CoreOptions core_options(const AgentRunnerOptions& options, const std::string& state_folder) {
   executor::CoreOptions core{options.node_name, options.node_id, options.environment};
   core.limits = {.runs = descriptor_budget().agents, .starts_per_tick = 8};
+  core.batches_addresses = options.batches_addresses;
   core.environment["HA_RSCTMP"] = state_folder;
   // The cluster's own tools first: agents call them by name or in HA_SBIN_DIR, and another stack's would find no
   // cluster.
@@ -72,9 +74,18 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
         options(std::move(o)),
         state_folder(options.root.prefix + "/run/resource-agents"),
         core(core_options(options, state_folder)),
-        alarm(l, [this] { step(executor::Tick{}); }),
+        alarm(l,
+              [this] {
+                alarm_time.reset();
+                step(executor::Tick{});
+              }),
         environment(l, options.root, [this](Note note) { say(std::move(note)); }),
         loader(l),
+        batches(l, {{"HA_RSCTMP", state_folder}, {"RELEVO_LEASE_SECONDS", std::to_string(options.lease.count())}},
+                environment,
+                [this](std::vector<ChildDone> results) {
+                  for (auto& done : results) step(std::move(done));
+                }),
         waiting(
             l, options.conditions, [this](const executor::Spawn& spawn) { prepare(spawn); },
             [this](const ChildDone& done) { step(done); }),
@@ -96,8 +107,10 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
   executor::Core core;
   executor::AgentOutputFilter words;
   io::Alarm alarm;
+  std::optional<Instant> alarm_time;
   AgentEnvironment environment;
   AgentLoader loader;
+  AddressBatches batches;
   WaitingRuns waiting;
   std::shared_ptr<ServiceWatcher> services;
   UnitRunner units;
@@ -114,7 +127,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
     for (auto& note : out.notes) say(std::move(note));
     if (out.ended && options.on_run_ended) options.on_run_ended(out.ended->operation, out.ended->started);
     if (out.ended) services->step(std::move(*out.ended));
-    if (const auto next = core.next_deadline()) alarm.set(*next);
+    if (const auto next = core.next_deadline(); next && std::exchange(alarm_time, next) != next) alarm.set(*next);
   }
 
   /// On a later turn: whoever hears it may call into this object again.
@@ -130,9 +143,17 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
     });
   }
 
-  void perform(executor::Spawn& spawn) { waiting.add(std::move(spawn)); }
+  void perform(executor::Spawn& spawn) {
+    if (spawn.is_batched && spawn.task != "start" && !options.conditions.has_killed_processes(spawn.resource))
+      return batches.add(std::move(spawn));
+    waiting.add(std::move(spawn));
+  }
 
   void prepare(const executor::Spawn& spawn) {
+    if (spawn.is_batched) {
+      if (auto ready = waiting.take(spawn.token)) batches.add(std::move(*ready));
+      return;
+    }
     if (!model::agent_class(spawn.klass).uses_systemd || missing_units.erase(spawn.token) > 0) return load_agent(spawn);
     const auto ready = waiting.take(spawn.token);
     if (!ready) return;
@@ -217,6 +238,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
     const auto it = children.find(kill.token);
     if (it != children.end()) it->second->terminate();
     units.cancel(kill.token);
+    batches.kill(kill.token);
   }
 
   void perform(executor::OperationResult& result) {
@@ -251,6 +273,7 @@ int AgentRunner::execute(executor::Operation operation, bool urgent) {
 void AgentRunner::check_conditions() { impl_->waiting.check_conditions(); }
 
 void AgentRunner::cancel_waiting_starts() {
+  for (const auto& resource : impl_->batches.kill_waiting_starts()) cancel(resource, "start", {});
   for (const auto& resource : impl_->waiting.starting_resources()) cancel(resource, "start", {});
 }
 

@@ -34,6 +34,8 @@ struct AgentRunnerOptions {
   std::map<std::string, std::string> environment;
   /// Kernel lifetime that our IPaddr2 gives its address (the LeaseKeeper renews it); 0 = addresses without an end.
   std::chrono::seconds lease{2};
+  /// Runs the operations of the built-in IPaddr2 in batches instead of running its program.
+  bool batches_addresses = false;
   /// Starts each agent process. The daemon replaces it to record the process for its successor.
   std::function<decltype(io::Child::run)> run_child = io::Child::run;
   /// Holds the records of watched service processes for the next resource manager. Empty: they are not saved.

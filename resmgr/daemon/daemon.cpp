@@ -1,12 +1,14 @@
 // The shell's loop and the performing of outputs. The membership side is in daemon_membership.cpp.
 #include "resmgr/daemon/daemon.hpp"
 
+#include <elf.h>
 #include <sodium.h>
 #include <sys/reboot.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
+#include <fstream>
 #include <nlohmann/json.hpp>
 
 #include "common/io/boot_id.hpp"
@@ -35,6 +37,12 @@ std::uint64_t random_number() {
 }
 
 std::string native_ipaddr2() { return io::installation().agents + "/resource.d/heartbeat/IPaddr2"; }
+
+/// Returns false if the administrator has removed the built-in agent, or has replaced it with a script.
+bool uses_native_ipaddr2() {
+  const auto agent = find_agent(default_ocf_folders(), "heartbeat", "IPaddr2");
+  return agent.executable && agent.path == native_ipaddr2() && std::ifstream(agent.path).get() == ELFMAG0;
+}
 
 std::string host_name() {
   std::array<char, 256> name{};
@@ -234,6 +242,7 @@ void Daemon::perform(controller::Output& output) {
   if (output.kept_attributes)
     if (auto kept = restart_files_.keep_attributes(*output.kept_attributes); !kept) log::write(Level::error, kept.error().reason);
   if (output.found_all_resources) ::unlink(restart_files_.unknown_actives_path().c_str());
+  if (assigner_) assigner_->observe(output, membership_ && membership_->quorum() ? &*membership_->quorum() : nullptr);
   if (output.secret_keys && runner_) runner_->set_secret_keys(std::move(*output.secret_keys));
   if (output.left_safe_mode) crashes_->reset_count();
   perform_watchdog(output);
@@ -244,8 +253,8 @@ void Daemon::perform(controller::Output& output) {
   send_waiting();
   if (output.cut_off_rule) cut_off_rule_ = std::move(*output.cut_off_rule);
   if (output.cut_off_rule && lease_guard_) lease_guard_->set_cut_off_rule({cut_off_rule_, root_.membership_socket()});
-  if (output.drop_addresses && leases_) leases_->drop_addresses();
   update_waiting_starts(output);
+  if (output.drop_addresses && leases_) leases_->drop_addresses();
   if (units_) units_->observe(output.change_number, had_quorum_, node_name_);
   for (const auto& command : output.commands) perform(command);
   if (claims_)
@@ -288,6 +297,7 @@ void Daemon::carry_out(const controller::ExecutorCommand& command) {
   if (!runner_) return;  // only a node that never met the cluster has none, and it is asked for nothing
   if (const auto* execute = std::get_if<controller::Execute>(&command)) {
     const auto& operation = execute->operation;
+    assigner_->on_operation(operation);
     runner_->execute(operation, execute->urgent);
     if (operation.task == "start" && model::is_address_agent(operation.klass, operation.provider, operation.type))
       lease_guard_->expect_address();
@@ -306,6 +316,7 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   options.root = root_;
   options.node_name = node_name;
   options.node_id = node_id;
+  options.batches_addresses = uses_native_ipaddr2();
   options.on_run_ended = [this](const auto& operation, Instant started) { statistics_.add(operation, started, loop_.now()); };
   options.watch_directory = restart_files_.services_directory();
   options.run_child = [this](io::Loop& loop, io::ChildSpec spec, std::function<void(io::ChildResult)> on_done) {
@@ -314,9 +325,11 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   options.conditions = run_conditions();
   if (units_) options.unit_table = units_->table();
   runner_ = std::make_unique<AgentRunner>(loop_, options);
+  make_assigner(options);
   killed_agents_->on_gone([this] { runner_->check_conditions(); });
   runner_->on_result([this](const executor::OperationResult& result) {
     stall_cleanup_.on_result(result, node_name_, runner_->state_folder());
+    assigner_->on_result(result);
     feed(result);
   });
   runner_->on_note([](const Note& n) { log::write(n); });
@@ -340,6 +353,21 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   });
   leases_->on_stranded([this](const std::string& resource) { ask_agent(resource); });
   if (links_up_) leases_->set_links(*links_up_);
+}
+
+void Daemon::make_assigner(const AgentRunnerOptions& options) {
+  AddressAssigner::Callbacks callbacks{
+      .run_child = options.run_child,
+      .feed = [this](controller::Input input) { feed(std::move(input)); },
+      // This exit code makes the cluster try another node.
+      .fail_resource = [this](const std::string& resource,
+                              const UserMessage& reason) { runner_->observe(resource, model::ocf_no_permission, reason); },
+      .report =
+          [this](controller::Output event) {
+            write_down(event);
+            alerts_.run(std::move(event.alerts));
+          }};
+  assigner_ = std::make_unique<AddressAssigner>(loop_, root_, node_name_, controller_, std::move(callbacks));
 }
 
 void Daemon::persist(controller::Persist what) {
@@ -386,7 +414,7 @@ void Daemon::write_down(const controller::Output& output) {
     event_log_.logger().log_event(note.level, entry, output.change_number);
     event_log_.add_event(std::move(entry), output.change_number);
   }
-  event_log_.release_events();
+  event_log_.release_events_soon();
 }
 
 void Daemon::on_actives_written() {
@@ -428,11 +456,15 @@ void Daemon::update_waiting_starts(const controller::Output& output) {
 void Daemon::remember(const controller::ActiveChanges& changes) {
   actives_.save(node_name_, changes);
   if (!leases_) return;
-  const auto& resources = actives_.resources();
-  lease_backup_->set_resources(resources);
-  route_watch_->set_resources(resources);
-  leases_->set_resources(resources);
-  lease_guard_->keep_only(resources);
+  // Copying the whole list for each start would take longer than the start.
+  for (const auto& [resource, operation] : changes) {
+    leases_->set_active(resource, operation.has_value());
+    lease_backup_->set_active(resource, operation.has_value());
+    if (operation) route_watch_->on_active(resource);
+    if (!operation) lease_guard_->forget(resource);
+  }
+  if (std::ranges::any_of(changes, [](const auto& change) { return !change.second; }))
+    lease_guard_->exit_if_idle(!actives_.resources().empty());
 }
 
 void Daemon::finish() {

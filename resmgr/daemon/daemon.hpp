@@ -16,6 +16,7 @@
 #include "resmgr/controller/controller.hpp"
 #include "resmgr/daemon/actives_store.hpp"
 #include "resmgr/daemon/address_announcer.hpp"
+#include "resmgr/daemon/address_assigner.hpp"
 #include "resmgr/daemon/agent_records.hpp"
 #include "resmgr/daemon/agent_runner.hpp"
 #include "resmgr/daemon/alert_runner.hpp"
@@ -58,6 +59,8 @@ class Daemon {
   static constexpr int fenced_exit_code = 5;
   /// Called from the loop when the membership layer says something new of ring and quorum, or is gone. Before start().
   void on_state(std::function<void(const std::string&)> handler) { on_state_ = std::move(handler); }
+  /// Sets the handler that receives the grace period whenever the membership daemon reports it.
+  void on_grace_period(std::function<void(Duration)> handler) { on_grace_period_ = std::move(handler); }
 
  private:
   void take_over(controller::Started& started);
@@ -98,12 +101,14 @@ class Daemon {
   void finish();
   void exit_after_departure(Instant limit);
   void make_unit_keeper();
+  void make_assigner(const AgentRunnerOptions& options);
   void on_links(const controller::LinksUp& up);
   void ask_agent(const std::string& resource);
 
   io::Loop& loop_;
   io::Root root_;
   std::function<void(const std::string&)> on_state_ = [](const std::string&) {};
+  std::function<void(Duration)> on_grace_period_ = [](Duration) {};
   CibStore store_;
   EventLogQueue event_log_;
   controller::Controller controller_;
@@ -135,6 +140,7 @@ class Daemon {
   std::unique_ptr<LeaseBackup> lease_backup_;
   std::unique_ptr<RouteWatch> route_watch_;
   std::unique_ptr<AddressAnnouncer> claims_;
+  std::unique_ptr<AddressAssigner> assigner_;
   std::unique_ptr<LinkWatch> links_;
   std::optional<std::set<std::string>> links_up_;
   std::optional<std::set<std::string>> networks_up_;  ///< see controller::LinksUp

@@ -118,7 +118,9 @@ void Daemon::on_welcome(const membership::Welcome& welcome) {
   membership_->report("status", [this](const Result<std::string>& report) {
     if (!report) return;
     const auto json = parse_json(*report);
-    feed(failure_grace_in(json));
+    const auto grace = failure_grace_in(json);
+    on_grace_period_(grace.total);
+    feed(grace);
     if (has_kept_quorum(json)) feed(controller::QuorumKept{});
     cluster_addresses_ = local_link_addresses(json);
     report_carrier();

@@ -54,11 +54,16 @@ void EventLogQueue::release_events(std::uint64_t change_number) {
     entries.push_back(std::move(held_events_.front().second));
   const auto count = entries.size();
   if (count == 0) return;
-  loop_.offload(
-      [writer = writer_, entries = std::move(entries)] {
-        for (const auto& entry : entries) writer->add(entry);
-      },
-      [this, count] { events_ -= count; }, history_thread);
+  loop_.offload([writer = writer_, entries = std::move(entries)] { writer->add(entries); },
+                [this, count] { events_ -= count; }, history_thread);
+}
+
+void EventLogQueue::release_events_soon() {
+  if (std::exchange(is_release_scheduled_, true)) return;
+  loop_.post([this] {
+    is_release_scheduled_ = false;
+    release_events();
+  });
 }
 
 void EventLogQueue::when_ready(std::function<void()> ready) {

@@ -33,6 +33,8 @@ class EventLogQueue {
   void add_event(events::Entry event, std::uint64_t change_number);
   /// Writes the events that happened up to that configuration, or up to the newest one that an earlier call named.
   void release_events(std::uint64_t change_number = 0);
+  /// Does the same shortly afterward, so that one job covers a burst of events.
+  void release_events_soon();
   /// Calls `ready` as soon as there is room for more configurations. Only one call may be waiting.
   void when_ready(std::function<void()> ready);
   /// Returns the logger for events. The queue itself logs each change that it has recorded.
@@ -47,7 +49,7 @@ class EventLogQueue {
   std::deque<std::pair<std::uint64_t, events::Entry>> held_events_;
   std::uint64_t released_change_ = 0;
   std::size_t events_ = 0, configurations_ = 0, configuration_bytes_ = 0;  ///< not written yet
-  bool is_dropping_ = false;
+  bool is_dropping_ = false, is_release_scheduled_ = false;
   std::function<void()> ready_;
 };
 

@@ -32,21 +32,22 @@ std::optional<events::Entry> EventLogWriter::record_configuration(std::string ci
   auto entry = events::change_entry(*old_summary, *last_summary_, is_single_change);
   entry.at = at;
   if (entry.from_version == entry.version && entry.digest_before == entry.digest_after) return std::nullopt;
-  add(entry);
+  add({&entry, 1});
   return entry;
 }
 
-void EventLogWriter::add(const events::Entry& entry) {
-  const auto size = events::append_entry(path_, entry);
+void EventLogWriter::add(std::span<const events::Entry> entries) {
+  const auto size = events::append_entries(path_, entries);
+  const auto now = entries.back().at;
   if (size < next_trim_size_) return;
   // A rewrite holds two copies of the file, and the allocator keeps that memory. It runs only if it can remove entries.
-  const auto expired = events::read_range(path_, 1, 0, entry.at.seconds - events::kept_seconds);
+  const auto expired = events::read_range(path_, 1, 0, now.seconds - events::kept_seconds);
   if (size <= events::max_log_size && expired && expired->text.empty()) {
     next_trim_size_ = size + trim_size_step;
     return;
   }
   (void)events::rewrite(path_, 0, [&](const std::string& text) {
-    auto kept = std::string(events::apply_retention(text, entry.at));
+    auto kept = std::string(events::apply_retention(text, now));
     next_trim_size_ = std::max(kept.size() + trim_size_step, first_trim_size);
     return kept;
   });

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <span>
 #include <string>
 
 #include "resmgr/events/log/configuration_summary.hpp"
@@ -18,8 +19,8 @@ class EventLogWriter {
   /// Records the difference between `cib`, which has just been stored, and the previous call's. The first call only
   /// sets the baseline. For `is_single_change`, see events::change_entry(). Returns the new entry, if there is one.
   std::optional<events::Entry> record_configuration(std::string cib, WallTime at, bool is_single_change = false);
-  /// Appends an entry, and removes old entries if the file has grown enough.
-  void add(const events::Entry& entry);
+  /// Appends at least one entry, and removes old entries if the file has grown enough.
+  void add(std::span<const events::Entry> entries);
 
  private:
   std::string path_;

@@ -43,9 +43,12 @@ LeaseBackup::~LeaseBackup() {
   thread_.join();
 }
 
-void LeaseBackup::set_resources(std::vector<std::string> resources) {
+void LeaseBackup::set_active(const std::string& resource, bool is_active) {
   const std::lock_guard lock(mutex_);
-  resources_ = std::move(resources);
+  if (is_active)
+    resources_.insert(resource);
+  else
+    resources_.erase(resource);
   if (resources_.empty() || thread_.joinable() || !timer_.valid()) return;
   // Signals belong to the main thread. The new thread inherits the mask.
   sigset_t all, former;
@@ -105,7 +108,7 @@ void LeaseBackup::renew() {
   if (lease_end > *step_start_ + takeover_time_) return;
   io::Loop loop;
   LeaseKeeper keeper(loop, options_);
-  keeper.set_resources(resources_);
+  for (const auto& resource : resources_) keeper.set_active(resource, true);
   keeper.allow(true);  // renews once; the loop never runs
 }
 

@@ -6,9 +6,9 @@
 
 #include <mutex>
 #include <optional>
+#include <set>
 #include <string>
 #include <thread>
-#include <vector>
 
 #include "common/base/time.hpp"
 #include "common/base/view.hpp"
@@ -27,8 +27,8 @@ class LeaseBackup {
   LeaseBackup(const LeaseBackup&) = delete;
   LeaseBackup& operator=(const LeaseBackup&) = delete;
 
-  /// Sets the active resources, whose leases are to be renewed.
-  void set_resources(std::vector<std::string> resources);
+  /// Adds or removes an active resource, whose lease is to be renewed.
+  void set_active(const std::string& resource, bool is_active);
   /// Sets how long after the start of a step the other nodes may take over at the earliest.
   void set_takeover_time(Duration time);
 
@@ -54,7 +54,7 @@ class LeaseBackup {
   std::thread thread_;  ///< started with the first resource
 
   std::mutex mutex_;  ///< guards the members below
-  std::vector<std::string> resources_;
+  std::set<std::string> resources_;
   std::optional<Permit> permit_;
   std::optional<std::chrono::steady_clock::time_point> step_start_;
   Duration takeover_time_{0};

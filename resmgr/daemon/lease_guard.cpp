@@ -30,17 +30,35 @@ bool LeaseGuard::renew(const std::vector<net::GuardedLease>& leases) {
     char byte = 0;
     const auto size = ::recv(socket_.get(), &byte, 1, MSG_DONTWAIT);
     is_ready_ = size == 1;
+    can_extend_ = byte == net::guard_with_extensions;
     if (size == 0 || (size < 0 && errno != EAGAIN)) disconnect();
   }
   if (!is_ready_) return false;
-  const auto message = net::encode_guarded_leases(leases);
-  if (message.size() > net::max_guard_message ||
-      ::send(socket_.get(), message.data(), message.size(), MSG_DONTWAIT | MSG_NOSIGNAL) < 0) {
-    disconnect();
-    return false;
+  constexpr std::ptrdiff_t leases_per_message = 64;
+  for (auto first = leases.begin(), end = first; first != leases.end(); first = end) {
+    end = std::ranges::next(first, leases_per_message, leases.end());
+    if (!send(net::encode_guarded_leases({first, end}))) return false;
   }
-  for (const auto& lease : leases) leases_.insert_or_assign(lease.resource, lease);
+  for (const auto& lease : leases) last_end_ = leases_.insert_or_assign(lease.resource, lease).first->second.end;
   return true;
+}
+
+bool LeaseGuard::extend(const net::LeaseExtension& extension) {
+  const std::lock_guard lock(mutex_);
+  if (!is_ready_ || !can_extend_ || extension.from != last_end_ || last_end_ <= std::chrono::steady_clock::now() ||
+      !send(net::encode_lease_extension(extension)))
+    return false;
+  for (auto& [resource, lease] : leases_)
+    if (lease.end == extension.from) lease.end = extension.to;
+  last_end_ = extension.to;
+  return true;
+}
+
+bool LeaseGuard::send(const std::string& message) {
+  if (message.size() > net::max_guard_message ||
+      ::send(socket_.get(), message.data(), message.size(), MSG_DONTWAIT | MSG_NOSIGNAL) < 0)
+    disconnect();
+  return socket_.valid();
 }
 
 bool LeaseGuard::has_expired(const std::string& resource, const net::InterfaceAddress& address) const {
@@ -55,10 +73,9 @@ void LeaseGuard::forget(const std::string& resource) {
   leases_.erase(resource);
 }
 
-void LeaseGuard::keep_only(const std::vector<std::string>& resources) {
+void LeaseGuard::exit_if_idle(bool has_resources) {
   const std::lock_guard lock(mutex_);
-  std::erase_if(leases_, [&](const auto& entry) { return !std::ranges::binary_search(resources, entry.first); });
-  if (!leases_.empty() || (!is_ready_ && !resources.empty())) return;
+  if (!leases_.empty() || (!is_ready_ && has_resources)) return;
   disconnect();
   next_start_ = {};
 }
@@ -71,6 +88,9 @@ void LeaseGuard::start() {
   if (now < next_start_ || ::socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends.data()) != 0) return;
   next_start_ = now + restart_delay;
   socket_.reset(ends[0]);
+  // One round must fit, even if the guard does not run at once.
+  constexpr int buffer_size = 2 << 20;
+  ::setsockopt(ends[0], SOL_SOCKET, SO_SNDBUFFORCE, &buffer_size, sizeof buffer_size);
   const io::Fd input(ends[1]);
   send_cut_off_rule();
   // Without the path in its command line, the guard survives a command that kills the daemons by name.
@@ -89,12 +109,13 @@ void LeaseGuard::send_cut_off_rule() {
   // Without the whole list, the guard would remove addresses that may stay.
   if (message.size() > net::max_guard_message)
     message = net::encode_cut_off_message({{.delay = cut_off_.rule.delay}, cut_off_.membership_socket});
-  if (::send(socket_.get(), message.data(), message.size(), MSG_DONTWAIT | MSG_NOSIGNAL) < 0) disconnect();
+  send(message);
 }
 
 void LeaseGuard::disconnect() {
   socket_.reset();
   is_ready_ = false;
+  last_end_ = {};
   leases_.clear();
 }
 

@@ -11,7 +11,7 @@
 #include "common/io/readable.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/resmgrd.hpp"
-#include "common/net/addresses.hpp"
+#include "common/net/host.hpp"
 #include "common/net/lease.hpp"
 #include "common/net/prefix_route.hpp"
 #include "common/net/source_routes.hpp"
@@ -21,7 +21,8 @@
 namespace relevo::resmgr {
 namespace {
 
-constexpr std::size_t held_together = 64;  // each is an open file
+/// With more leases, a round skips the listing of the addresses if nothing has changed.
+constexpr std::size_t many_leases = 64;
 /// An agent that is asked while its look is under way has answered for the time before.
 constexpr auto stranded_again = std::chrono::seconds(5);
 
@@ -36,7 +37,11 @@ constexpr auto restoration_retry = std::chrono::milliseconds(20);
 
 struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
   Impl(io::Loop& l, LeaseKeeperOptions o)
-      : loop(l), options(std::move(o)), timer(l, [this] { round(); }), restorer(options.record_folder) {
+      : loop(l),
+        options(std::move(o)),
+        timer(l, [this] { round(); }),
+        restorer(options.record_folder),
+        records(options.record_folder) {
     // Without it a removal is seen in the next round.
     if (io::Fd fd(net::open_address_removals()); fd.valid()) removed.emplace(loop, std::move(fd));
   }
@@ -46,9 +51,18 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
   io::Alarm timer;
   std::optional<io::Readable> removed;
   AddressRestorer restorer;
+  net::LeaseRecords records;
   Instant last_round{}, next_round{};
+  Instant rested_at{};  // an event causes no round before this time
+  /// The result of a round in which the guard has renewed every lease. Any event discards it.
+  struct Steady {
+    Instant until;  ///< when the lifetimes in the kernel are due
+    std::chrono::steady_clock::time_point lease_end;
+    std::chrono::seconds lease;
+  };
+  std::optional<Steady> steady;
   bool allowed = false;
-  std::vector<std::string> resources;
+  std::set<std::string> resources;
   std::optional<std::set<std::string>> unmanaged;
   std::chrono::seconds extension{0};
   std::set<std::string> lost;                    // reported and not seen since
@@ -66,6 +80,7 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
 
   void allow(bool value) {
     const bool is_new = std::exchange(allowed, value) != value;
+    if (is_new) steady.reset();
     // What calls here has woken the process anyway.
     if (allowed && (is_new || loop.now() - last_round >= options.period * 3 / 4)) return round();
     if (is_new) timer.clear();
@@ -78,7 +93,10 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
       if (!self) return;
       self->read_removals();
       self->wait_for_removals();
-      if (self->allowed) self->round();
+      self->steady.reset();
+      if (!self->allowed) return;
+      if (const auto rest = self->rested_at - self->loop.now(); rest > Duration{}) return self->advance_next_round(rest);
+      self->round();
     });
   }
 
@@ -87,53 +105,53 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
   }
 
   void advance_next_round(Duration delay) {
-    next_round = std::min(next_round, loop.now() + delay);
-    timer.set(next_round);
+    if (const auto time = loop.now() + delay; time < next_round) timer.set(next_round = time);
   }
 
   void round() {
     last_round = loop.now();
     next_round = last_round + options.period * 5 / 4;
     timer.set(next_round);
-    const auto names = possibly_leased();
-    for (std::size_t first = 0; first < names.size(); first += held_together) {
-      look_after(names, first, std::min(first + held_together, names.size()));
-    }
+    if (resources.empty() || extend_steady_leases()) return;
+    steady.reset();
+    look_after();
+    // Stops wait for each round, and each stop causes an event. The pause keeps a large move from running in lockstep.
+    const auto now = loop.now();
+    rested_at = now + std::min<Duration>(4 * (now - last_round), first_round_delay);
   }
 
-  /// With many resources, one listing of the directory is much cheaper than a failed open for each of them.
-  [[nodiscard]] std::vector<std::string> possibly_leased() const {
-    if (resources.size() <= held_together) return resources;
-    auto listed = net::leased_resources(options.record_folder);
-    std::ranges::sort(listed);
-    auto names = resources;
-    // A listing can miss a record that is being replaced, so a known lease is always included.
-    std::erase_if(names,
-                  [&](const auto& name) { return !seen.contains(name) && !std::ranges::binary_search(listed, name); });
-    return names;
+  /// This cannot bring an address back, because it changes nothing in the kernel.
+  bool extend_steady_leases() {
+    if (!steady || last_round >= steady->until || !records.is_current()) return false;
+    const auto end = std::chrono::steady_clock::time_point(last_round.time_since_epoch()) + steady->lease;
+    if (!options.guard->extend({steady->lease_end, end})) return false;
+    restorer.note_extension(Instant(std::exchange(steady->lease_end, end).time_since_epoch()), last_round + steady->lease);
+    return true;
   }
 
-  using Held = std::vector<std::pair<std::string, net::HeldLease>>;
-
-  /// Held from before the look until after the renewal: a stop in between waits, so nothing that it removes comes back.
-  void look_after(const std::vector<std::string>& names, std::size_t first, std::size_t end) {
-    Held held;
-    for (auto i = first; i < end; ++i) {
-      if (auto lease = net::try_hold_lease(options.record_folder, names[i])) {
-        seen.insert_or_assign(names[i], lease->record());
-        held.emplace_back(names[i], std::move(*lease));
-      }
-    }
-    if (held.empty()) return;
+  /// The lock is held from before the records are read until after the renewal, so nothing that a stop removes returns.
+  void look_after() {
+    const net::RenewalLock lock(options.record_folder);
+    const auto& all = records.read();
+    if (all.empty()) return;
     // A lease counts from before the address was seen, so that a stall in this round cannot extend it.
     const auto start = loop.now();
-    const auto list = net::addresses();
-    if (!list) return say(Note{Level::error, msg::resmgrd::renewal_failed(list.error().reason)});
+    net::Host host;
+    if (const auto& list = host.addresses(); !list)
+      return say(Note{Level::error, msg::resmgrd::renewal_failed(list.error().reason)});
+    restorer.begin_round(host, all);
     std::vector<Renewal> renewals;
-    for (const auto& [resource, lease] : held)
-      if (const auto* address = renewable_address(resource, lease.record(), *list))
-        renewals.push_back({resource, lease.record(), *address});
-    if (!renewals.empty() && renew(renewals, start)) undo_returns(renewals);
+    bool is_complete = true;
+    for (const auto& [resource, record] : all) {
+      if (!resources.contains(resource)) continue;
+      seen.insert_or_assign(resource, record);
+      if (const auto* address = renewable_address(resource, record, host))
+        renewals.push_back({resource, record, *address});
+      else
+        is_complete = false;
+    }
+    if (!renewals.empty() && renew(renewals, start, host)) undo_returns(renewals);
+    if (!is_complete || !removed || !stranded.empty() || restorer.is_busy(start)) steady.reset();
   }
 
   /// An address whose lease is to be renewed in this round.
@@ -149,10 +167,10 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
 
   /// Returns the address of the resource, or null if it is missing, has expired or was just added again.
   const net::InterfaceAddress* renewable_address(const std::string& resource, const net::LeaseRecord& record,
-                                                 const std::vector<net::InterfaceAddress>& list) {
-    const auto* address = net::find_leased(list, record);
+                                                 net::Host& host) {
+    const auto* address = net::find_leased(host, record);
     if (address == nullptr) {
-      handle_missing(resource, record, list);
+      handle_missing(resource, record, host);
       return nullptr;
     }
     lost.erase(resource);
@@ -164,17 +182,17 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
       if (address->valid_lft != 0) (void)net::remove_address(*address, record.interface_name);
       return nullptr;
     }
-    if (is_unmanaged(resource) || !restorer.complete(resource, record, *address, list, loop.now())) return address;
+    if (is_unmanaged(resource) || !restorer.complete(resource, record, *address, host, loop.now())) return address;
     // The next round finds the address with a new creation time, or finds it missing.
     advance_next_round(restoration_retry);
     return nullptr;
   }
 
   void handle_missing(const std::string& resource, const net::LeaseRecord& record,
-                      const std::vector<net::InterfaceAddress>& list) {
+                      net::Host& host) {
     using Outcome = AddressRestorer::Outcome;
     read_removals();
-    const auto outcome = is_unmanaged(resource) ? Outcome::lost : restorer.restore(resource, record, list, loop.now());
+    const auto outcome = is_unmanaged(resource) ? Outcome::lost : restorer.restore(resource, record, host, loop.now());
     if (outcome == Outcome::lost) return report_lost(resource, record);
     advance_next_round(restoration_retry);
     if (outcome != Outcome::restored) return;
@@ -183,7 +201,7 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
   }
 
   /// Returns whether a lifetime in the kernel was changed.
-  bool renew(const std::vector<Renewal>& renewals, Instant start) {
+  bool renew(const std::vector<Renewal>& renewals, Instant start, net::Host& host) {
     const std::chrono::steady_clock::time_point guard_start(start.time_since_epoch());
     // The guard must know the end of a lease before the kernel's lifetime exceeds it.
     std::vector<net::GuardedLease> leases;
@@ -196,22 +214,35 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
                               return one.address.valid_lft <= lease_seconds(one.record);
                             });
     bool is_changed = false;
+    const auto ends_with_first = [&](const net::GuardedLease& one) { return one.end == leases.front().end; };
+    if (is_guarded && leases.size() > many_leases && std::ranges::all_of(leases, ends_with_first))
+      steady = {Instant::max(), leases.front().end, std::chrono::ceil<std::chrono::seconds>(leases.front().end - guard_start)};
     for (const auto& renewal : renewals) {
       const auto& [resource, record, address] = renewal;
       const auto wanted = wanted_lifetime(renewal, is_guarded, is_any_due);
-      if (wanted && !set_lifetime(renewal, *wanted)) continue;
+      if (wanted && !set_lifetime(renewal, *wanted, host)) {
+        steady.reset();
+        continue;
+      }
+      if (steady) {
+        // The kernel rounds up the lifetimes that it lists.
+        const std::chrono::seconds lifetime(wanted.value_or(address.valid_lft - 1));
+        steady->until = std::min(steady->until, start + std::min(lifetime - steady->lease, std::chrono::seconds(guarded_margin)));
+      }
       is_changed = is_changed || wanted;
       if (wanted || is_guarded) restorer.note_renewal(resource, address, start + record.lease + extension);
     }
     return is_changed;
   }
 
-  bool set_lifetime(const Renewal& renewal, std::uint32_t seconds) {
+  bool set_lifetime(const Renewal& renewal, std::uint32_t seconds, net::Host& host) {
     const auto& [resource, record, address] = renewal;
     auto changed = address;
     changed.valid_lft = seconds;
     if (address.preferred_lft != 0) changed.preferred_lft = seconds;  // 0: deprecated on purpose
-    if (const auto done = net::change_lifetime(address, changed, record.interface_name); !done) {
+    const auto done = address.valid_lft == net::forever ? net::change_lifetime(address, changed, record.interface_name)
+                                                        : host.extend_address(changed, record.interface_name);
+    if (!done) {
       say(Note{Level::error, msg::general::context(resource, done.error().reason)});
       return false;
     }
@@ -234,39 +265,39 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
   }
 
   void drop_addresses() {
-    restorer.keep_only({});
-    const auto list = net::addresses();
-    if (!list) return say(Note{Level::error, msg::resmgrd::removal_failed(list.error().reason)});
-    std::optional<std::vector<net::SourceRoute>> routes;
-    for (const auto& resource : resources) {
-      if (is_unmanaged(resource)) continue;
-      auto record = net::read_lease(options.record_folder, resource);
-      if (const auto known = seen.find(resource); !record && known != seen.end()) record = known->second;
-      const auto* address = record ? net::find_leased(*list, *record) : nullptr;
-      if (address == nullptr) continue;
-      if (!routes) routes = net::source_routes().value_or(std::vector<net::SourceRoute>());
-      if (const auto count = net::detach_routes(options.record_folder, *address, *routes); count > 0)
-        say(Note{Level::notice, msg::resmgrd::routes_detached(resource, ip_text(record->ip), count)});
-      const auto done = net::remove_address(*address, record->interface_name);
-      if (!done && done.error().kind == ErrorKind::not_found) continue;  // its agent was quicker
-      say(done ? Note{Level::notice, msg::resmgrd::address_removed(resource, ip_text(record->ip))}
-               : Note{Level::error, msg::general::context(resource, done.error().reason)});
-    }
+    steady.reset();
+    for (const auto& resource : resources) restorer.forget(resource);
+    for (const auto& [resource, record] : records.read())
+      if (resources.contains(resource)) seen.insert_or_assign(resource, record);
+    net::Host host;
+    if (const auto& list = host.addresses(); !list)
+      return say(Note{Level::error, msg::resmgrd::removal_failed(list.error().reason)});
+    for (const bool takes_primaries : {false, true})
+      for (const auto& [resource, record] : seen) {
+        const auto* address = is_unmanaged(resource) ? nullptr : net::find_leased(host, record);
+        if (address == nullptr || net::is_primary(*address) != takes_primaries) continue;
+        if (const auto count = net::detach_routes(options.record_folder, *address, host.source_routes()); count > 0)
+          say(Note{Level::notice, msg::resmgrd::routes_detached(resource, ip_text(record.ip), count)});
+        const auto done = host.remove_address(*address, record.interface_name);
+        if (!done && done.error().kind == ErrorKind::not_found) continue;  // its agent was quicker
+        say(done ? Note{Level::notice, msg::resmgrd::address_removed(resource, ip_text(record.ip))}
+                 : Note{Level::error, msg::general::context(resource, done.error().reason)});
+      }
   }
 
   /// An address that went between the look and the renewal (its time was over, somebody removed it by hand) was added
   /// by that. It has another birthday now, and goes again.
   void undo_returns(const std::vector<Renewal>& renewals) {
-    const auto after = net::addresses();
-    if (!after) return;
+    net::Host after;
     for (const auto& [resource, record, was] : renewals) {
-      const auto* is = net::find_leased(*after, record);
+      const auto* is = net::find_leased(after, record);
       if (is == nullptr || was.created == is->created) continue;
+      steady.reset();
       // It matters who removed the address the first time.
       read_removals();
       (void)net::remove_address(*is, record.interface_name);
       if (removed) (void)net::read_address_removals(removed->fd());
-      handle_missing(resource, record, *after);
+      handle_missing(resource, record, after);
     }
   }
 
@@ -312,31 +343,36 @@ LeaseKeeper::~LeaseKeeper() { impl_->timer.clear(); }
 void LeaseKeeper::allow(bool allowed) { impl_->allow(allowed); }
 
 void LeaseKeeper::set_extension(Duration extension) {
-  impl_->extension = std::chrono::ceil<std::chrono::seconds>(extension);
+  const auto seconds = std::chrono::ceil<std::chrono::seconds>(extension);
+  if (std::exchange(impl_->extension, seconds) != seconds) impl_->steady.reset();
 }
 
-void LeaseKeeper::set_resources(std::vector<std::string> resources) {
-  if (!std::ranges::is_sorted(resources)) std::ranges::sort(resources);
-  const auto gone = [&](const std::string& name) { return !std::ranges::binary_search(resources, name); };
-  std::erase_if(impl_->lost, gone);
-  std::erase_if(impl_->renewed, [&](const auto& entry) { return gone(entry.first); });
-  std::erase_if(impl_->seen, [&](const auto& entry) { return gone(entry.first); });
-  std::erase_if(impl_->stranded, [&](const auto& entry) { return gone(entry.first); });
-  impl_->restorer.keep_only(resources);
-  if (impl_->allowed && !std::ranges::includes(impl_->resources, resources))
-    impl_->advance_next_round(first_round_delay);
-  impl_->resources = std::move(resources);
+void LeaseKeeper::set_active(const std::string& resource, bool is_active) {
+  impl_->steady.reset();
+  if (is_active) {
+    if (impl_->resources.insert(resource).second && impl_->allowed)
+      impl_->advance_next_round(impl_->seen.size() > many_leases ? 4 * first_round_delay : first_round_delay);
+    return;
+  }
+  impl_->resources.erase(resource);
+  impl_->lost.erase(resource);
+  impl_->renewed.erase(resource);
+  impl_->seen.erase(resource);
+  impl_->stranded.erase(resource);
+  impl_->restorer.forget(resource);
 }
 
 void LeaseKeeper::set_unmanaged(std::set<std::string> resources) {
   if (impl_->unmanaged == resources) return;
   impl_->unmanaged = std::move(resources);
+  impl_->steady.reset();
   // At once: the daemon may be about to end.
   if (impl_->allowed) impl_->round();
 }
 
 void LeaseKeeper::set_links(std::set<std::string> up) {
   impl_->links = std::move(up);
+  impl_->steady.reset();
   if (impl_->allowed) impl_->round();
 }
 

@@ -37,8 +37,8 @@ class LeaseKeeper {
   void allow(bool allowed);
   /// Every renewal lasts so much longer than the agent asked for, rounded up to whole seconds.
   void set_extension(Duration extension);
-  /// The active resources (all of them will do).
-  void set_resources(std::vector<std::string> resources);
+  /// Adds or removes an active resource. It need not be an address.
+  void set_active(const std::string& resource, bool is_active);
   /// Which of them are not managed now: their addresses have no end, those of all others a lease. Until this is called,
   /// an address without an end is left as it is.
   void set_unmanaged(std::set<std::string> resources);

@@ -2,7 +2,6 @@
 #include "resmgr/daemon/route_watch.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 #include "common/log/log.hpp"
@@ -20,17 +19,10 @@ RouteWatch::RouteWatch(io::Loop& loop, std::string agent, std::string record_dir
   }
 }
 
-void RouteWatch::set_resources(const std::vector<std::string>& resources) {
-  auto sorted = resources;
-  if (!std::ranges::is_sorted(sorted)) std::ranges::sort(sorted);
-  std::vector<std::string> added;
-  std::ranges::set_difference(sorted, resources_, std::back_inserter(added));
-  for (const auto& resource : added) {
-    if (!net::read_lease(record_dir_, resource)) continue;
-    must_check_all_ = true;
-    schedule_check();
-  }
-  resources_ = std::move(sorted);
+void RouteWatch::on_active(const std::string& resource) {
+  if (must_check_all_ || !net::read_lease(record_dir_, resource)) return;
+  must_check_all_ = true;
+  schedule_check();
 }
 
 void RouteWatch::wait_for_events() {

@@ -20,8 +20,8 @@ class RouteWatch {
   /// `agent` is the path of Relevo's IPaddr2. `record_dir` is the same as for the LeaseKeeper.
   RouteWatch(io::Loop& loop, std::string agent, std::string record_dir);
 
-  /// Sets the active resources. A new one may have an address with routes that are older than this process.
-  void set_resources(const std::vector<std::string>& resources);
+  /// Reports an active resource. It may have an address with routes that are older than this process.
+  void on_active(const std::string& resource);
 
  private:
   void wait_for_events();
@@ -30,7 +30,6 @@ class RouteWatch {
 
   io::Loop& loop_;
   std::string agent_, record_dir_;
-  std::vector<std::string> resources_;
   std::optional<io::Readable> events_;
   io::Timer timer_;
   bool is_check_scheduled_ = false;

@@ -7,6 +7,7 @@
 #include "common/message/codes/reachability.hpp"
 #include "common/message/codes/readiness.hpp"
 #include "common/message/codes/unit_guard.hpp"
+#include "common/message/codes/via.hpp"
 #include "resmgr/doctor/areas.hpp"
 #include "resmgr/doctor/containers.hpp"
 #include "resmgr/doctor/firewall_rules.hpp"
@@ -72,7 +73,9 @@ void judge_resource(const Hosts& hosts, const std::string& host, const std::stri
     add("takeover.validate", Grade::warn, facts.validation_error, text::fix_runs_anyway(id));
   else
     add("takeover.validate", Grade::fail, facts.validation_error, text::fix_validation(id));
-  if (facts.lacks_storage && !facts.service.is_exact_test)
+  if (facts.service.configuration_error.is(msg::via::check_failed))
+    add("takeover.configuration", Grade::fail, facts.service.configuration_error, msg::via::fix_check(id));
+  else if (facts.lacks_storage && !facts.service.is_exact_test)
     add("takeover.configuration", Grade::warn, facts.service.configuration_error, text::fix_needs_storage(id));
   else
     add("takeover.configuration", Grade::fail, facts.service.configuration_error, text::fix_configuration());

@@ -6,6 +6,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
 #include "resmgr/model/address_agent.hpp"
+#include "resmgr/model/via.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -47,7 +48,12 @@ void check_address(const EditContext& context, const std::string& resource, cons
   AddressRequest request{*ip, value_or(parameters, "nic"), std::nullopt};
   if (const auto prefix = parse_uint(value_or(parameters, "cidr_netmask")); prefix && *prefix <= 128)
     request.prefix = static_cast<std::uint8_t>(*prefix);
-  const auto result = inspect(request);
+  const auto via = value_or(parameters, model::via_parameter);
+  // A cloud's gateway may answer for any address. The loopback interface has no neighbors to ask.
+  if (!via.empty() && via != "arp")
+    request = {*ip, "lo", static_cast<std::uint8_t>(ip->family == Address::Family::v6 ? 128 : 32)};
+  auto result = inspect(request);
+  if (!via.empty() && request.interface.empty()) result.interface_error = {};
   if (!result.owner.empty())
     change.add_forceable_error(context, msg::edit::address_used_by_host(text, result.owner), "ip");
   else if (!result.reserved.empty())

@@ -8,7 +8,9 @@
 #include "resmgr/executor/core.hpp"
 #include "resmgr/executor/environment.hpp"
 #include "resmgr/executor/private_parameters.hpp"
+#include "resmgr/model/address_agent.hpp"
 #include "resmgr/model/agent_class.hpp"
+#include "resmgr/model/via.hpp"
 
 namespace relevo::executor {
 namespace {
@@ -19,6 +21,10 @@ constexpr std::chrono::minutes metadata_retry_interval{5};
 
 /// Returns whether the operation's history entry shows the parameters with which the resource runs.
 bool records_parameters(const Operation& op) {
+  // IPaddr2 can reload only the settings of a provider. Other addresses keep the history of the standard agent.
+  if (model::is_builtin_address_agent(op.klass, op.provider, op.type) &&
+      !op.parameters.contains(model::via_token_parameter))
+    return false;
   return model::agent_class(op.klass).follows_ocf_api && op.interval.count() == 0 &&
          (op.task == "start" || op.task == "monitor" || op.task == "migrate_from" || model::is_reload(op.task));
 }

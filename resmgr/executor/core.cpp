@@ -250,9 +250,9 @@ void Core::cancel_all_recurring(Resource& resource, Turn& turn) {
 void Core::start(Resource& resource, Job job, Turn& turn) {
   if (job.recurring) {  // it may have been merged with a repeat while it was queued
     const auto& entry = resource.recurring.at(*job.recurring);
-    job.operation = entry.operation;
-    job.call_id = entry.call_id;
+    if (std::exchange(job.call_id, entry.call_id) != entry.call_id) job.operation = entry.operation;
   }
+  if (is_batched(resource, job.operation)) return start_batched(resource, std::move(job), turn);
   if (is_fence_device(job.operation)) return start_device(resource, std::move(job), turn);
   const RunToken token{next_token_++};
   runs_[token] = job.operation.resource;

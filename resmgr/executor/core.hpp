@@ -109,6 +109,7 @@ struct Spawn {
   std::vector<std::string> arguments{};  ///< for `program`, and for a fence agent
   std::string input{};                   ///< for its standard input
   std::size_t output_limit = 0;          ///< bytes to keep of each output stream; 0: the default
+  bool is_batched = false;               ///< needs no process; see batched.cpp
 };
 struct Kill {
   RunToken token;
@@ -148,6 +149,7 @@ struct CoreOptions {
   std::string node_name, node_id;
   std::map<std::string, std::string> environment;  ///< given to every agent
   RunLimits limits{};
+  bool batches_addresses = false;  ///< the shell can perform a Spawn with `is_batched`, which no limit applies to
 };
 
 /// What a fence agent says of itself. As it stands here it is one that said nothing, and may know everything.
@@ -232,6 +234,7 @@ class Core {
     /// Set while the metadata of an OCF agent is read: how the operation itself has ended.
     std::optional<ChildDone> held_outcome{};
     secrets::OutputMask mask{};  ///< the passwords that the agent has received
+    bool is_batched = false;
   };
   /// What the metadata of an OCF agent says.
   struct OcfAgent {
@@ -241,7 +244,7 @@ class Core {
     std::set<std::string> private_parameters;
   };
   /// The order in which resources get a slot. The DC waits for the result of all operations except repeats.
-  enum class Priority : std::uint8_t { stop, awaited, repeat };
+  enum class Priority : std::uint8_t { batched, stop, awaited, repeat };
   /// A resource that waits only for a slot.
   struct Ready {
     Priority priority;
@@ -314,7 +317,11 @@ class Core {
   void answer_repeats(Output& out);
   /// Returns whether the first resource of `ready_` may run.
   [[nodiscard]] bool has_free_slot() const;
-  static Priority priority_of(const Resource& resource, const Job& job);
+  [[nodiscard]] bool is_batched(const Resource& resource, const Operation& op) const;
+  [[nodiscard]] Priority priority_of(const Resource& resource, const Job& job) const;
+  void start_batched(Resource& resource, Job job, Turn& turn);
+  /// Ends a periodic monitor of an address whose success needs no report. Returns false for any other run.
+  static bool finish_unchanged(Resource& resource, Run& run, const ChildDone& done, Turn& turn);
   void start(Resource& resource, Job job, Turn& turn);
   void start_device(Resource& resource, Job job, Turn& turn);
   void run_device(Resource& resource, Turn& turn);
@@ -361,6 +368,7 @@ class Core {
   std::set<Ready> ready_;
   std::set<std::string> unmanaged_;
   std::size_t starts_since_tick_ = 0;
+  std::size_t batched_runs_ = 0;  ///< the part of `runs_` that takes no slot
   Instant last_step_;
   std::uint64_t next_token_ = 1;
   int call_id_ = 0;

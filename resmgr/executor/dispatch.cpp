@@ -30,8 +30,9 @@ bool Core::has_free_slot() const {
   // Some slots are reserved, so that agents that hang cannot delay a stop. A late stop would get the node fenced.
   const auto all = options_.limits.runs;
   const auto priority = ready_.begin()->priority;
+  if (priority == Priority::batched) return true;
   const auto reserved = priority == Priority::stop ? 0 : all / (priority == Priority::awaited ? 8 : 4);
-  return runs_.size() < all - reserved;
+  return runs_.size() - batched_runs_ < all - reserved;
 }
 
 void Core::pump(Turn& turn) {
@@ -41,7 +42,8 @@ void Core::pump(Turn& turn) {
   for (auto due = deadlines_.begin(); due != deadlines_.end() && due->first <= turn.now; ++due)
     touched_.insert(due->second);
   for (const auto& name : std::exchange(touched_, {})) reschedule(name, turn);
-  for (; has_free_slot() && starts_since_tick_ < options_.limits.starts_per_tick; ++starts_since_tick_) {
+  while (has_free_slot()) {
+    if (ready_.begin()->priority != Priority::batched && starts_since_tick_++ >= options_.limits.starts_per_tick) break;
     const auto name = ready_.begin()->resource;
     auto& resource = resources_.at(name);
     const auto first = std::ranges::find_if(resource.queue, [&](const Job& job) { return job.ready_at <= turn.now; });
@@ -67,7 +69,8 @@ void Core::queue_due_recurring(Resource& resource, Turn& turn) {
   }
 }
 
-Core::Priority Core::priority_of(const Resource& resource, const Job& job) {
+Core::Priority Core::priority_of(const Resource& resource, const Job& job) const {
+  if (is_batched(resource, job.operation)) return Priority::batched;
   if (job.operation.task == "stop" || job.operation.task == "demote") return Priority::stop;
   if (!job.recurring) return Priority::awaited;
   const auto& entry = resource.recurring.at(*job.recurring);

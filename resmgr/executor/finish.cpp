@@ -40,6 +40,8 @@ void Core::on(const ChildDone& child, Turn& turn) {
   runs_.erase(owner);
   auto run = std::move(*resource.run);
   resource.run.reset();
+  if (run.is_batched) --batched_runs_;
+  if (finish_unchanged(resource, run, child, turn)) return;
   // The output waits for the metadata, which names the private parameters.
   if (!run.held_outcome && query_metadata(resource, run, child, turn)) return;
   const auto called = agent_action(run.job.operation);

@@ -20,4 +20,13 @@ namespace relevo::model {
   return address_parameter(standard, provider, type) == "ip";
 }
 
+/// Returns whether the agent is IPaddr2, which is part of Relevo.
+[[nodiscard]] inline bool is_builtin_address_agent(std::string_view standard, std::string_view provider,
+                                                   std::string_view type) {
+  return type == "IPaddr2" && is_address_agent(standard, provider, type);
+}
+
+/// A meta attribute of groups. With it, consecutive virtual IPs in the group do not wait for each other.
+inline constexpr const char* parallel_addresses_attribute = "relevo-parallel-addresses";
+
 }  // namespace relevo::model

@@ -126,7 +126,7 @@ const std::vector<ClusterOption>& cluster_options() {
       {"no-quorum-policy", choice, "stop", "stop|freeze|ignore|demote|fence|suicide",
        "What a partition without quorum does with its resources. 'demote', 'fence' and 'suicide' act like 'stop'."},
       {"node-action-limit", integer, "0", "",
-       "The maximum number of actions that can run in parallel on one node. 0 means 8."},
+       "The maximum number of actions that can run in parallel on one node. 0 means 8, and 256 for virtual IPs."},
       {"node-health-base", score, "0", "", "The initial health score of each node under the 'progressive' strategy."},
       {"node-health-green", score, "0", "", "The score of a health attribute whose value is 'green'."},
       {"node-health-red", score, "-INFINITY", "", "The score of a health attribute whose value is 'red'."},

@@ -58,6 +58,8 @@ const std::vector<ClusterOption>& meta_attributes() {
        "load balancers can react. The wait is at most half of cluster-delay."},
       {"relevo-local-files", text, "", "",
        "The configuration files that may differ between the nodes, as patterns separated by commas."},
+      {"relevo-parallel-addresses", boolean, "false", "",
+       "Whether consecutive virtual IPs in a group start and stop together. The other members keep their order."},
       {"relevo-start-alone", boolean, "false", "",
        "Whether the resource may start without quorum. This attribute applies only to one-node and two-node clusters "
        "that have neither fencing nor a quorum device."},

@@ -3,6 +3,8 @@
 
 #include <utility>
 
+#include "resmgr/model/address_agent.hpp"
+#include "resmgr/model/batched_address.hpp"
 #include "resmgr/scheduler/plan_lookup.hpp"
 
 namespace relevo::transition {
@@ -16,6 +18,12 @@ ActionRef::ActionRef(std::shared_ptr<const scheduler::Plan> plan, scheduler::Act
 
 const std::string& ActionRef::peer() const {
   return action_->peer == scheduler::no_entry ? node() : scheduler::node_name(*plan_, action_->peer);
+}
+
+bool ActionRef::is_batched() const {
+  return model::is_builtin_address_agent(resource_->standard, resource_->provider, resource_->type) &&
+         resource_->instance.find(':') == std::string::npos &&
+         (action_->parameters == scheduler::no_entry || model::are_batchable(plan_->attributes[action_->parameters]));
 }
 
 AgentAttributes ActionRef::attributes() const {

@@ -35,6 +35,8 @@ class ActionRef {
   [[nodiscard]] const std::string& peer() const;
   /// Returns the name of the operation, such as `start`. A probe is a `monitor`.
   [[nodiscard]] std::string_view operation() const { return scheduler::operation_name(action_->task); }
+  /// Returns whether the resource is a virtual IP that its node handles without a process.
+  [[nodiscard]] bool is_batched() const;
   /// Returns why the action is in the plan.
   [[nodiscard]] UserMessage reason() const { return scheduler::reason_message(*plan_, *action_); }
   /// Builds the attributes from the plan's tables. This is much slower than the other functions.

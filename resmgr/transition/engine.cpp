@@ -83,9 +83,11 @@ void Engine::set_plan(scheduler::Plan plan, const Limits& limits, bool nothing_h
       step.progress = inputs_done(step) ? Progress::done : Progress::ahead;
   }
   link_moves();
+  running_.clear();  // the classes depend on the limits
   for (auto& [serial, flight] : flights_) {
     flight.step.reset();
     flight.firing.action.release_plan();
+    count_flight(flight.firing.action, 1);
   }
   std::vector<bool> reached(steps_.size(), false);
   for (std::size_t i = 0; i < steps_.size(); ++i) adopt(i, reached);
@@ -118,7 +120,8 @@ void Engine::adopt(std::size_t i, std::vector<bool>& reached) {
                                 [&](scheduler::ActionId id) { return id >= steps_.size() || reached[id]; });
   if (!free) return;
   if (is_pseudo(step.action)) reached[i] = true;
-  for (auto& [serial, flight] : flights_) {
+  for (const auto serial : flights_of(step.action.resource().name)) {
+    Flight& flight = flights_.at(serial);
     if (flight.step || flight.tail != 0 || !is_same_work(step.action, flight.firing.action)) continue;
     flight.step = i;
     step.progress = Progress::in_flight;
@@ -131,6 +134,9 @@ void Engine::clear() {
   steps_.clear();
   tail_.clear();
   flights_.clear();
+  serials_.clear();
+  deadlines_.clear();
+  running_.clear();
   build_queues();
 }
 
@@ -145,10 +151,10 @@ bool Engine::inputs_done(const Step& step) const {
 bool Engine::is_held(const ActionRef& action) const {
   if (action.resource().name.empty()) return false;
   if (has_tail(action)) return true;
-  return std::any_of(flights_.begin(), flights_.end(), [&](const auto& entry) {
-    const Flight& flight = entry.second;
+  return std::ranges::any_of(flights_of(action.resource().name), [&](std::uint64_t serial) {
+    const Flight& flight = flights_.at(serial);
     const ActionRef& other = flight.firing.action;
-    if (flight.step || flight.tail != 0 || other.resource().name != action.resource().name) return false;
+    if (flight.step || flight.tail != 0) return false;
     // Instances on different nodes are independent, except that they share promoted-max.
     const bool competes =
         action->task == Task::promote && (other->task == Task::promote || other->task == Task::demote);
@@ -174,8 +180,22 @@ bool Engine::within_limits(const ActionRef& action) const {
       // A limit of 0 would block the transition forever.
       if (count_flights(involves_node) >= std::max<std::size_t>(*limits_.migration_limit, 1)) return false;
     }
-  return limits_.node_limit == 0 ||
-         count_flights([&](const ActionRef& other) { return other.node() == action.node(); }) < limits_.node_limit;
+  const auto where = node_class(action);
+  return limit_of(where.second) == 0 || running(where) < limit_of(where.second);
+}
+
+void Engine::add_flight(Flight flight) {
+  const auto serial = flight.firing.serial;
+  count_flight(flight.firing.action, 1);
+  serials_.emplace(flight.firing.action.resource().name, serial);
+  deadlines_.insert(flight.deadline);
+  flights_.emplace(serial, std::move(flight));
+}
+
+std::vector<std::uint64_t> Engine::flights_of(const std::string& resource) const {
+  std::vector<std::uint64_t> serials;
+  for (auto [one, end] = serials_.equal_range(resource); one != end; ++one) serials.push_back(one->second);
+  return serials;
 }
 
 Firing Engine::launch(std::size_t i, Instant now) {
@@ -186,7 +206,7 @@ Firing Engine::launch(std::size_t i, Instant now) {
   const bool ends_by_itself = scheduler::uses_fence_device(step.action->task);
   const auto deadline =
       ends_by_itself ? Instant::max() : now + step.action->start_delay + step.action->timeout + limits_.cluster_delay;
-  flights_.emplace(firing.serial, Flight{firing, deadline, i, 0});
+  add_flight({firing, deadline, i, 0});
   return firing;
 }
 
@@ -208,6 +228,11 @@ std::vector<Firing> Engine::fire_early(bool (*matches)(const ActionRef&), Instan
 Verdict Engine::finish(std::map<std::uint64_t, Flight>::iterator flight, bool success) {
   const auto step = flight->second.step;
   const auto serial = flight->first, tail = flight->second.tail;
+  const ActionRef& action = flight->second.firing.action;
+  count_flight(action, -1);
+  serials_.erase(std::find_if(serials_.lower_bound(action.resource().name), serials_.end(),
+                              [&](const auto& entry) { return entry.second == serial; }));
+  deadlines_.erase(deadlines_.find(flight->second.deadline));
   flights_.erase(flight);
   for (TailStep& each : tail_) {
     each.flights.erase(serial);
@@ -222,11 +247,10 @@ Verdict Engine::finish(std::map<std::uint64_t, Flight>::iterator flight, bool su
 Verdict Engine::on_result(const std::string& resource, const std::string& node, const std::string& task,
                           std::chrono::milliseconds interval, int rc, bool executed, std::string_view transition_key) {
   auto found = flights_.end();
-  for (auto it = flights_.begin(); it != flights_.end(); ++it) {
+  for (const auto serial : flights_of(resource)) {
+    const auto it = flights_.find(serial);
     const ActionRef& action = it->second.firing.action;
-    if (task_in_results(action) != task || action.resource().name != resource || action.node() != node ||
-        action->interval != interval)
-      continue;
+    if (task_in_results(action) != task || action.node() != node || action->interval != interval) continue;
     const bool exact = transition_key.starts_with(key_of(it->second.firing));
     if (exact || found == flights_.end()) found = it;
     if (exact) break;
@@ -245,14 +269,12 @@ void Engine::end_recurring(const Firing& end) {
   const ActionRef& action = end.action;
   const bool is_cancel = action->task == Task::cancel;
   if (!is_cancel && action->task != Task::stop) return;
-  for (auto it = flights_.begin(); it != flights_.end();) {
-    const auto next = std::next(it);
+  for (const auto serial : flights_of(action.resource().name)) {
+    const auto it = flights_.find(serial);
     const ActionRef& other = it->second.firing.action;
     const bool is_older = it->first < end.serial && scheduler::runs_agent(other->task) && other->interval.count() > 0;
     const bool is_meant = !is_cancel || (other->interval == action->interval && other.operation() == "monitor");
-    if (is_older && is_meant && other.resource().name == action.resource().name && other.node() == action.node())
-      finish(it, false);
-    it = next;
+    if (is_older && is_meant && other.node() == action.node()) finish(it, false);
   }
 }
 
@@ -292,11 +314,15 @@ std::vector<Firing> Engine::on_node_lost(const std::string& node) {
 
 std::vector<Firing> Engine::expire(Instant now, const std::function<Instant(const ActionRef&)>& busy_until) {
   std::vector<Firing> late;
+  if (next_deadline().value_or(Instant::max()) > now) return late;
   for (auto it = flights_.begin(); it != flights_.end();) {
     const auto next = std::next(it);
     auto& deadline = it->second.deadline;
-    if (deadline <= now && busy_until)
+    if (deadline <= now && busy_until) {
+      deadlines_.erase(deadlines_.find(deadline));
       deadline = std::max<Instant>(deadline, busy_until(it->second.firing.action) + limits_.cluster_delay);
+      deadlines_.insert(deadline);
+    }
     if (deadline <= now) {
       late.push_back(it->second.firing);
       finish(it, false);
@@ -313,10 +339,7 @@ State Engine::state() const {
 }
 
 std::optional<Instant> Engine::next_deadline() const {
-  std::optional<Instant> next;
-  for (const auto& [serial, flight] : flights_)
-    if (flight.deadline != Instant::max() && (!next || flight.deadline < *next)) next = flight.deadline;
-  return next;
+  return deadlines_.empty() || *deadlines_.begin() == Instant::max() ? std::nullopt : std::optional(*deadlines_.begin());
 }
 
 std::vector<Firing> Engine::in_flight() const {
@@ -327,10 +350,9 @@ std::vector<Firing> Engine::in_flight() const {
 
 std::vector<Firing> Engine::recurring_in_flight(const std::string& resource, const std::string& node) const {
   std::vector<Firing> found;
-  for (const auto& [serial, flight] : flights_)
-    if (const ActionRef& action = flight.firing.action;
-        action->interval.count() > 0 && action.resource().name == resource && action.node() == node)
-      found.push_back(flight.firing);
+  for (const auto serial : flights_of(resource))
+    if (const auto& firing = flights_.at(serial).firing; firing.action->interval.count() > 0 && firing.action.node() == node)
+      found.push_back(firing);
   return found;
 }
 

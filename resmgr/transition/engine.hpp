@@ -24,6 +24,8 @@ struct Limits {
   std::size_t node_limit = 0;                       ///< actions in flight on one node; 0 = no limit
   std::optional<std::size_t> migration_limit{};     ///< live migrations in flight from or to one node
   std::chrono::milliseconds cluster_delay{60'000};  ///< added to each action's own timeout
+  /// Actions of virtual IPs in flight on one node, which runs them in batches. With 0, `node_limit` covers them.
+  std::size_t address_limit = 0;
 };
 
 /// A node is switched on, or let in; any other fence takes it down.
@@ -109,9 +111,12 @@ class Engine {
     std::size_t open_inputs = 0;  ///< the number of steps that it still waits for
     std::vector<std::size_t> dependents{};
   };
-  /// The node of a step and its `next_node`. A limit that blocks one step blocks all steps with the same key.
+  /// Each class of actions has its own limit on a node.
+  enum class ActionClass : std::uint8_t { general, address, address_monitor };
+  using NodeClass = std::pair<std::string_view, ActionClass>;
+  /// The node and class of a step, and its `next_node`. A limit that blocks one step blocks all steps with the same key.
   /// These names, like the keys of `ready_starts_`, refer to the current plan.
-  using QueueKey = std::pair<std::string_view, std::string_view>;
+  using QueueKey = std::pair<NodeClass, std::string_view>;
   struct Flight {
     Firing firing;
     Instant deadline;
@@ -140,7 +145,15 @@ class Engine {
   void pass_pseudo();
   void fire_ready(Instant now, std::vector<Firing>& fired);
   Firing launch(std::size_t step, Instant now);
-  [[nodiscard]] std::map<std::string_view, std::size_t> work_ahead() const;
+  [[nodiscard]] std::map<NodeClass, std::size_t> work_ahead() const;
+  [[nodiscard]] NodeClass node_class(const ActionRef& action) const;
+  [[nodiscard]] std::size_t limit_of(ActionClass action_class) const;
+  [[nodiscard]] std::size_t running(NodeClass where) const;
+  [[nodiscard]] bool may_begin_batch(NodeClass where) const;
+  void add_flight(Flight flight);
+  void count_flight(const ActionRef& action, int change);
+  /// Returns the serials of the actions of a resource that are in flight, oldest first.
+  [[nodiscard]] std::vector<std::uint64_t> flights_of(const std::string& resource) const;
   void keep_tail();
   void fire_tail(Instant now, std::vector<Firing>& fired);
   void finish_in_tail(TailStep& done);
@@ -152,10 +165,14 @@ class Engine {
 
   std::vector<Step> steps_;
   std::map<QueueKey, std::set<std::size_t>> ready_;  ///< waiting actions whose inputs are done; no queue is empty
-  std::map<std::string_view, std::size_t> ready_starts_;  ///< the number of starts among them, by node
+  std::map<NodeClass, std::size_t> ready_starts_;  ///< the number of starts among them, by node
   std::vector<std::size_t> passable_;                ///< steps that need no work, and whose inputs are done
   std::size_t unfinished_ = 0;                       ///< the number of waiting and failed steps
   std::map<std::uint64_t, Flight> flights_;  ///< by serial
+  // These index `flights_`, so that a result costs the same with hundreds of them.
+  std::multimap<std::string, std::uint64_t> serials_;  ///< by resource
+  std::multiset<Instant> deadlines_;
+  std::map<std::string, std::map<ActionClass, int>, std::less<>> running_;  ///< by node
   std::vector<TailStep> tail_;
   std::uint64_t last_tail_ = 0;
   Limits limits_;

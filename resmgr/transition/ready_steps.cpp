@@ -1,7 +1,6 @@
 // Keeps the steps whose inputs are done in queues, and fires them in the order of the plan.
 // A result updates only the dependents of its step, so its cost does not depend on the size of the plan.
 #include <algorithm>
-#include <unordered_map>
 
 #include "resmgr/transition/engine.hpp"
 
@@ -34,8 +33,8 @@ void Engine::enqueue(std::size_t step) {
   if (ready.progress == Progress::ahead || (waits && ready.action->task == scheduler::Task::milestone)) {
     passable_.push_back(step);
   } else if (waits) {
-    ready_[{ready.action.node(), ready.next_node}].insert(step);
-    if (ready.action->task == scheduler::Task::start) ++ready_starts_[ready.action.node()];
+    ready_[{node_class(ready.action), ready.next_node}].insert(step);
+    if (ready.action->task == scheduler::Task::start) ++ready_starts_[node_class(ready.action)];
   }
 }
 
@@ -43,9 +42,9 @@ void Engine::set_progress(std::size_t step, Progress progress) {
   Step& changed = steps_[step];
   if (std::exchange(changed.progress, progress) == Progress::waiting) {
     --unfinished_;
-    const auto queue = ready_.find({changed.action.node(), changed.next_node});
+    const auto queue = ready_.find({node_class(changed.action), changed.next_node});
     if (queue != ready_.end() && queue->second.erase(step) > 0) {
-      if (changed.action->task == scheduler::Task::start) --ready_starts_[changed.action.node()];
+      if (changed.action->task == scheduler::Task::start) --ready_starts_[node_class(changed.action)];
       if (queue->second.empty()) ready_.erase(queue);
     }
   }
@@ -65,40 +64,69 @@ void Engine::pass_pseudo() {
   }
 }
 
+Engine::NodeClass Engine::node_class(const ActionRef& action) const {
+  if (limits_.address_limit == 0 || !action.is_batched()) return {action.node(), ActionClass::general};
+  const bool is_monitor = action->interval.count() > 0 && action->task != scheduler::Task::cancel;
+  return {action.node(), is_monitor ? ActionClass::address_monitor : ActionClass::address};
+}
+
+std::size_t Engine::limit_of(ActionClass action_class) const {
+  return action_class == ActionClass::general ? limits_.node_limit : limits_.address_limit;
+}
+
+void Engine::count_flight(const ActionRef& action, int change) {
+  running_[action.node()][node_class(action).second] += change;
+}
+
+std::size_t Engine::running(NodeClass where) const {
+  const auto node = running_.find(where.first);
+  if (node == running_.end() || !node->second.contains(where.second)) return 0;
+  return static_cast<std::size_t>(node->second.at(where.second));
+}
+
+/// Sending one action for each result would leave the node with batches of one.
+bool Engine::may_begin_batch(NodeClass where) const {
+  if (where.second == ActionClass::general) return limits_.node_limit == 0 || running(where) < limits_.node_limit;
+  // Clients wait for the starts, and not for the monitors that follow them.
+  if (where.second == ActionClass::address_monitor && running({where.first, ActionClass::address}) > limits_.node_limit)
+    return false;
+  return running(where) <= limits_.address_limit / 2;
+}
+
 /// Counts for each node the actions in flight, the starts that are ready, and the starts that follow a stop in flight.
-std::map<std::string_view, std::size_t> Engine::work_ahead() const {
+std::map<Engine::NodeClass, std::size_t> Engine::work_ahead() const {
   auto ahead = ready_starts_;
   for (const auto& [serial, flight] : flights_) {
-    ++ahead[flight.firing.action.node()];
-    if (flight.step && !steps_[*flight.step].next_node.empty()) ++ahead[steps_[*flight.step].next_node];
+    const auto where = node_class(flight.firing.action);
+    ++ahead[where];
+    if (flight.step && !steps_[*flight.step].next_node.empty()) ++ahead[{steps_[*flight.step].next_node, where.second}];
   }
   return ahead;
 }
 
 void Engine::fire_ready(Instant now, std::vector<Firing>& fired) {
-  if (ready_.empty()) return;
-  // Stops are quicker than starts. Without a limit, most resources of a large move would be down at the same time.
-  // A node may have half as many starts coming as it can run at once, so that it never waits for a stop.
-  const bool has_moves = std::ranges::any_of(ready_, [](const auto& queue) { return !queue.first.second.empty(); });
-  auto ahead = has_moves ? work_ahead() : std::map<std::string_view, std::size_t>();
-  const auto enough = limits_.node_limit + (limits_.node_limit / 2);
-  std::unordered_map<std::string_view, std::size_t> running;
-  for (const auto& [serial, flight] : flights_) ++running[flight.firing.action.node()];
-
   std::set<std::size_t> heads;  // the next step of each queue that is not blocked
-  for (const auto& [key, queue] : ready_) heads.insert(*queue.begin());
+  bool has_moves = false;
+  for (const auto& [key, queue] : ready_) {
+    if (!may_begin_batch(key.first)) continue;
+    heads.insert(*queue.begin());
+    has_moves = has_moves || !key.second.empty();
+  }
+  auto ahead = has_moves ? work_ahead() : std::map<NodeClass, std::size_t>();
   while (!heads.empty() && (limits_.batch_limit == 0 || flights_.size() < limits_.batch_limit)) {
     const std::size_t index = heads.extract(heads.begin()).value();
     const Step& step = steps_[index];
     const bool moves = !step.next_node.empty();
-    if (limits_.node_limit > 0 &&
-        (running[step.action.node()] >= limits_.node_limit || (moves && ahead[step.next_node] >= enough)))
-      continue;
-    const auto& queue = ready_.at({step.action.node(), step.next_node});
+    const auto where = node_class(step.action);
+    const NodeClass target{step.next_node, where.second};
+    // Stops are quicker than starts. Without a limit, most resources of a large move would be down at the same time.
+    // A node may have half as many starts coming as it can run at once, so that it never waits for a stop.
+    const auto limit = limit_of(where.second);
+    if (limit > 0 && (running(where) >= limit || (moves && ahead[target] >= limit + (limit / 2)))) continue;
+    const auto& queue = ready_.at({where, step.next_node});
     if (const auto next = queue.upper_bound(index); next != queue.end()) heads.insert(*next);
     if (is_held(step.action) || !within_limits(step.action)) continue;
-    if (moves) ++ahead[step.next_node];
-    ++running[step.action.node()];
+    if (moves) ++ahead[target];
     fired.push_back(launch(index, now));
   }
 }

@@ -69,8 +69,7 @@ void Engine::fire_tail(Instant now, std::vector<Firing>& fired) {
                                         [&](const auto& entry) { return entry.second.tail == step.number; });
     if (on_its_way || !within_limits(step.action)) continue;
     const Firing firing{++last_serial_, step.plan, step.action};
-    flights_.emplace(firing.serial,
-                     Flight{firing, now + step.action->timeout + limits_.cluster_delay, std::nullopt, step.number});
+    add_flight({firing, now + step.action->timeout + limits_.cluster_delay, std::nullopt, step.number});
     fired.push_back(firing);
   }
 }

@@ -47,6 +47,8 @@ STEPS = [
     Step("chaos.supervisor", f"{SYSTEM}/chaos/chaos.py --supervisor --clusters 3,2a,2,2f,3f,2wd --jobs 2 --rounds 90"),
     *parts("chaos.fencing", 5, f"{SYSTEM}/chaos/chaos.py --fencing --jobs 5 --rounds 100"),
     *parts("chaos.watchdog", 3, f"{SYSTEM}/chaos/chaos.py --watchdog --jobs 5 --rounds 100"),
+    Step("chaos.addresses", f"{SYSTEM}/chaos/addresses.py"),
+    Step("chaos.provider_outage", f"{SYSTEM}/vip/routed.py outage"),
     Step("chaos.long_outages", f"{SYSTEM}/chaos/chaos.py --clusters 2f,2af,3f --only device_outage --slow 100 --jobs 5 --rounds 15"),
 
     Step("endurance.power_off", f"{SYSTEM}/endurance/endurance.py power-off 20 default"),

@@ -18,7 +18,7 @@ MESSAGES = ["common/message", "common/message/codes"]  # every module may includ
 PURE_COMMON = ["common/base", "common/args", "common/xml", "common/config", "common/config/edit", "common/ipc",
                "common/sbd", "common/watchdog", "common/health"]
 COMMON = [*PURE_COMMON, "common/io", "common/io/http", "common/io/tls", "common/log", "common/log/structured", "common/net", "common/systemd",
-          "common/sbd/io", "common/watchdog/io", "common/version"]
+          "common/sbd/io", "common/script_scan", "common/watchdog/io", "common/version"]
 GROUP_TYPES = "membership/groups/types.hpp"  # plain values that the clients of a process group also use
 MEMBERSHIP_CORES = [f"membership/{name}" for name in
                     ("wire", "seal", "links", "totem", "groups", "quorum", "keys", "reload", "arbiter", "watchdog")]
@@ -63,7 +63,9 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "common/io/http": ["common/base", "common/io", "common/io/tls"],
     "common/log/structured": ["common/base", "common/io"],
     "common/log": ["common/base", "common/io", "common/log/structured"],
-    "common/net": ["common/base"],
+    "common/http": ["common/base"],
+    "common/net": ["common/base", "common/io/fd.hpp"],
+    "common/script_scan": ["common/base", "common/io"],
     "common/systemd": ["common/base", "common/io"],
     "common/sbd": ["common/base"],
     "common/sbd/io": ["common/base", "common/io", "common/sbd"],
@@ -110,6 +112,8 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "resmgr/fencer": [*SCHEDULER, OPERATION],
     "resmgr/manifest/state": SCHEDULER,
     "resmgr/transition": [*PURE_COMMON, "resmgr/model", PLAN, "resmgr/scheduler/plan_lookup.hpp"],
+    "resmgr/assignment": PURE_COMMON,
+    "resmgr/assignment/hook": [*COMMON, "resmgr/assignment", "resmgr/model", "resmgr/secrets", "resmgr/executor/outcome.hpp"],
     "resmgr/events/alerts": [*SCHEDULER, OPERATION],
     "resmgr/events/alerts/run": [*COMMON, "resmgr/events/alerts"],
     "resmgr/events/log": MODEL,
@@ -117,7 +121,8 @@ MAY_INCLUDE: dict[str, list[str]] = {
     # Daemon. A part of the controller may include the parts before it.
     **{part: [*ENGINE, *CONTROLLER_INTERFACE, *CONTROLLER_PARTS[:i]] for i, part in enumerate(CONTROLLER_PARTS)},
     "resmgr/controller": [*ENGINE, *CONTROLLER_PARTS],
-    "resmgr/daemon": [*COMMON, "resmgr/secrets/store", *ENGINE, "resmgr/controller", *CONTROLLER_PARTS, "resmgr/client", "membership/client",
+    "resmgr/daemon": [*COMMON, "agents/address", "resmgr/assignment", "resmgr/assignment/hook",
+                      "resmgr/secrets/store", *ENGINE, "resmgr/controller", *CONTROLLER_PARTS, "resmgr/client", "membership/client",
                       "resmgr/access", "resmgr/cib/acl", "resmgr/manifest/state",
                       "resmgr/unit_guard", "resmgr/unit_guard/host", "resmgr/unit_guard/watch",
                       "resmgr/events/alerts/run", "resmgr/events/log", "resmgr/events/log/file"],
@@ -148,7 +153,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/hostd/settings": [*COMMON, "cli/hostd/protocol"],
     "cli/hostd/client": [*COMMON, "resmgr/client", "cli/support", "cli/hostd/protocol", "cli/hostd/settings"],
     "cli/cluster_admin": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol",
-                          "cli/hostd/client", "cli/reports", "cli/resource_admin", "cli/service"],
+                          "cli/hostd/client", "cli/hostd/settings", "cli/reports", "cli/resource_admin", "cli/service"],
     "cli/reports": [*SERVICES, "cli/service", "cli/support", "cli/supervisor", "cli/session"],
     "cli/cib_admin": [*SERVICES, "cli/support", "cli/session"],
     "cli/node_admin": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/cib_admin"],
@@ -158,7 +163,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
                       "cli/cluster_admin", "cli/cib_admin"],
     # A status query proves something only if it is built like the executor's fence calls.
     "cli/doctor": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol", "cli/hostd/client",
-                   "cli/service", "resmgr/executor/fence_agent.hpp", "resmgr/executor/outcome.hpp"],
+                   "cli/service", "resmgr/assignment/hook", "resmgr/executor/fence_agent.hpp", "resmgr/executor/outcome.hpp"],
     "cli/fencing_plan": [*SCHEDULER, "resmgr/edit", "resmgr/doctor", "resmgr/forecast"],
     "cli/service": [*SCHEDULER, "resmgr/edit", "resmgr/edit/vip", "resmgr/forecast", "resmgr/procedure", "resmgr/takeover",
                     "resmgr/doctor", "resmgr/unit_guard", "cli/hostd/protocol"],
@@ -211,11 +216,14 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/hostd": [*SHARED, "cli/hostd/metrics", "cli/hostd/daemon", "cli/hostd/helper", "cli/hostd/pcsd"],
     # Agents
     "agents": [],
+    "agents/address": AGENT,
+    "agents/hooks": [*COMMON, "common/http", "agents/hooks/providers"],
+    "agents/hooks/providers": ["common/base"],
     "agents/lib": [*COMMON, "resmgr/model"],
     "agents/probes": [*COMMON, "resmgr/model", "agents/tracker"],
     "agents/tracker": [*PURE_COMMON, "resmgr/model"],
     "agents/ocf/resource.d/heartbeat/Dummy": AGENT,
-    "agents/ocf/resource.d/heartbeat/IPaddr2": AGENT,
+    "agents/ocf/resource.d/heartbeat/IPaddr2": [*AGENT, "agents/address"],
     "agents/ocf/resource.d/pacemaker/Dummy": AGENT,
     "agents/ocf/resource.d/relevo/healthcheck": [*AGENT, "agents/probes"],
     "agents/ocf/resource.d/relevo/tracker": [*AGENT, "agents/probes", "agents/tracker"],

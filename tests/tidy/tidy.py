@@ -11,7 +11,7 @@ TOP = {"membership", "resmgr", "agents", "cli", "common", "tests", "docs", "pack
 # The files that may call exec or posix_spawn, each with its reason.
 MAY_EXEC = {
     "common/io/program.cpp": "implements the start of every program",
-    "agents/ocf/resource.d/heartbeat/IPaddr2/delegate.cpp": "does not link common/io, to start quickly",
+    "agents/address/delegate.cpp": "does not link common/io, to start quickly",
 }
 
 # The files that may fork, each with its reason. To run a program, the child process still uses common/io/program.hpp.
@@ -19,6 +19,7 @@ MAY_FORK = {
     "common/io/program.cpp": "detaches a program with an intermediate process",
     "membership/watchdog/host/local_watchdog.cpp": "crashes the kernel on time, which loading a program could delay",
     "agents/ocf/resource.d/heartbeat/IPaddr2/announcer.cpp": "repeats gratuitous ARP after the agent has exited",
+    "agents/ocf/resource.d/heartbeat/IPaddr2/probe_port.cpp": "answers a load balancer after the agent has exited",
     "agents/ocf/resource.d/heartbeat/IPaddr2/route_guard.cpp": "monitors routes after the agent has exited",
     "cli/commands/drill/exit_guard.cpp": "removes the constraints of a drill after the command was killed",
     "cli/trial/sandbox/supervisor.cpp": "creates the first process of a new PID namespace",

@@ -3,15 +3,19 @@
 
 #include <algorithm>
 
+#include "common/message/codes/via.hpp"
 #include "common/message/codes/vip_command.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/apply.hpp"
+#include "resmgr/cib/assignment_notices.hpp"
+#include "resmgr/cib/properties.hpp"
 #include "resmgr/edit/location.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/update.hpp"
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/priorities.hpp"
 #include "resmgr/procedure/deletion.hpp"
+#include "resmgr/procedure/failed_action.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::cli::vip {
@@ -91,6 +95,20 @@ procedure::Sequence check_replacement(const std::string& id, const Words& script
   return steps;
 }
 
+Result<bool> has_settled(const procedure::Observation& state, const std::string& id, bool has_hook, WaitState wait) {
+  const auto& document = state.document();
+  for (const auto& instance : state.active(id))
+    if (instance.is_running)
+      return !has_hook || wait.is_overdue ||
+             cib::assignment_state(document, instance.node, id) == cib::assignment_confirmed;
+  if (!wait.is_cluster_idle && !wait.is_overdue) return false;
+  for (const auto* action : {"start", "monitor"})
+    if (const auto failure = procedure::failed_action(document, id, action); !failure.empty())
+      return fail(msg::via::not_started(failure));
+  if (cib::bool_option(document, "maintenance-mode")) return fail(msg::via::not_started(msg::via::in_maintenance()));
+  return fail(msg::via::not_started(msg::via::no_node()));
+}
+
 Step first_step(const cib::Document& document, const Addition& request) {
   const auto refusal = [](const edit::EditResult& change) {
     return Step::ending(fail(ErrorKind::invalid, join_messages(change.errors, "\n")));
@@ -127,6 +145,12 @@ procedure::Sequence addition(const Addition& request) {
     add_check_rule(steps, request.id);
     steps.add(wait_for_cluster(true));
   }
+  if (request.has_settled)
+    steps.add(derived_step([has_settled = request.has_settled](const cib::Document& /*document*/) {
+      const auto result = has_settled();
+      if (!result) return Step::ending(pass(result.error()));
+      return *result ? Step{} : Step{.kind = Step::Kind::pause, .time = 250ms};
+    }));
   steps.add(procedure::checkpoint());
   return steps;
 }

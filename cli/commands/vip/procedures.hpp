@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "resmgr/edit/change.hpp"
+#include "resmgr/procedure/observation.hpp"
 #include "resmgr/procedure/sequence.hpp"
 
 namespace relevo::cli::vip {
@@ -32,7 +33,17 @@ struct Addition {
   bool no_failback = false;
   /// Set if the command has just created the cluster. The revert calls it, so that the host can still join another one.
   std::function<Status()> destroy_cluster{};
+  /// Returns whether the command may end, or why the address cannot become active. It is polled after the change.
+  std::function<Result<bool>()> has_settled{};
 };
+
+/// Whether waiting for a new address can still help.
+struct WaitState {
+  bool is_cluster_idle = false, is_overdue = false;
+};
+/// Returns whether the address is active, and its provider has confirmed it or is overdue.
+/// Fails with the cause if the cluster does not start the address.
+Result<bool> has_settled(const procedure::Observation& state, const std::string& id, bool has_hook, WaitState wait);
 
 /// Returns the step that creates the address together with its preferences and checks, or a failed step.
 [[nodiscard]] procedure::Step first_step(const cib::Document& document, const Addition& request);

@@ -10,6 +10,7 @@
 #include "cli/cluster_admin/service_procedure.hpp"
 #include "cli/cluster_admin/vip_cluster.hpp"
 #include "cli/commands/vip/procedures.hpp"
+#include "cli/commands/vip/routing.hpp"
 #include "cli/doctor/doctor.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/loopback.hpp"
@@ -31,6 +32,7 @@
 #include "common/message/codes/health_check.hpp"
 #include "common/message/codes/procedure.hpp"
 #include "common/message/codes/service.hpp"
+#include "common/message/codes/via.hpp"
 #include "common/message/codes/vip_command.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
@@ -183,12 +185,17 @@ int plan_address(session::Session& session, const Addition& request) {
 int add(const Arguments& args) {
   const auto address = edit::vip::parse_address_argument(args.words()[0]);
   if (!address) return print_error(address.error());
+  if (const auto problem = usage_problem(args, *address); !problem.empty()) return print_usage_error(problem);
   const auto scripts = scripts_for(args.values("check"), ip_text(address->ip));
   if (!scripts) return print_error(scripts.error());
   const auto& text = address->text;
   if (hostd::protocol::is_loopback_address(ip_text(address->ip)))
     return print_error({msg::vip_command::address_is_loopback(text), ErrorKind::invalid});
+  auto routing = read_routing(args, *address);
+  if (!routing) return print_error(routing.error());
   const bool is_first = cluster_admin::needs_setup();
+  if (const auto checked = is_first ? check_routing(*routing, nullptr, false) : Status(); !checked)
+    return hostd::client::print_errors(checked.error());
   if (is_first && args.has("plan")) return plan_first_address(address->ip);
   if (is_first && ::geteuid() != 0) return print_error({msg::vip_command::root_required(), ErrorKind::permission});
   if (is_first)
@@ -202,6 +209,12 @@ int add(const Arguments& args) {
   const bool is_resumed = is_incomplete(session->document(), wanted.id);
   if (!is_resumed && reports::find_address(reports::vip_statuses(*session), text) != nullptr)
     return print_error({msg::vip_command::address_exists(text), ErrorKind::exists});
+  // After an interrupted attempt, the address may have its own probe port open.
+  const bool is_checked = is_first || (is_resumed && routing->via.probe_port != 0);
+  auto prepared = is_checked ? Status() : check_routing(*routing, &*session, args.has("force"));
+  if (prepared) prepared = configure_routing(*routing, *session, args.has("plan"), wanted);
+  if (!prepared && is_first) cluster_admin::destroy_cluster();
+  if (!prepared) return hostd::client::print_errors(prepared.error());
   bool is_refused = false;
   const auto create = [&](const cib::Document& document) {
     const edit::EditContext asked{document, args.has("force"), true};
@@ -218,15 +231,22 @@ int add(const Arguments& args) {
       cluster_admin::destroy_cluster();
       return Status();
     };
+  request.has_settled = [&, began = std::chrono::steady_clock::now()] {
+    return has_settled({session->document(), io::local_now()}, wanted.id, !routing->via.hook.empty(),
+                       {session->snapshot().idle, std::chrono::steady_clock::now() - began > 2min});
+  };
+  if (!routing->via.hook.empty()) say("Waiting until the provider confirms {}...", text);
   if (const int code = run_steps(*session, addition(request)); code != exit_ok) {
+    if (!is_first && !is_refused) reports::warn_if_fencing_blocks(*session);
     if (is_first && is_refused && !args.has("force")) print_warning(msg::vip_command::address_in_use_hint());
     return code;
   }
   for (const auto& one : reports::vip_statuses(*session)) {
     if (one.address != text) continue;
-    say("{}: {}", text, one.node.empty() ? "not yet active on any node" : one.node + " holds the virtual IP");
+    say("{}: {}", text, one.node + " holds the virtual IP");
     const auto lines = reports::status_lines({one}, std::time(nullptr));
     for (std::size_t i = 1; i < lines.size(); ++i) print_line(lines[i]);
+    if (one.is_confirmed == false) return print_error({msg::via::confirmation_timed_out(text), ErrorKind::timeout});
   }
   reports::warn_if_fencing_blocks(*session);
   if (is_first) say("Created a cluster with fencing disabled. Configure fencing before you add shared storage.");
@@ -274,6 +294,7 @@ int join_cluster(const Arguments& args) {
   if (std::count(words[0].begin(), words[0].end(), ',') != 4 ||
       words[0].size() - words[0].rfind(',') - 1 != secret_length)
     return print_error({msg::vip_command::join_token_invalid(), ErrorKind::invalid});
+  if (const auto alone = cluster_admin::check_no_corosync(); !alone) return print_error(alone.error());
   if (cluster_admin::has_cluster_config() && words[0].starts_with(cluster_admin::host_name() + ","))
     return print_error({msg::vip_command::join_token_local(), ErrorKind::invalid});
   if (cluster_admin::has_cluster_config())
@@ -496,9 +517,14 @@ CommandTable commands() {
               "(split-brain).\n\n"
               "Examples:\n"
               "  relevo vip add 192.168.1.20\n"
-              "  relevo vip add 192.168.1.21/24 --prefer node1,node2 --check 'process nginx'",
+              "  relevo vip add 192.168.1.21/24 --prefer node1,node2 --check 'process nginx'\n"
+              "  relevo vip add 203.0.113.10 --via hetzner --token-file /root/hcloud-token",
               {{"--plan", "Preview the change without applying it"},
-               {"--force", "Add the address even if another host is already using it"},
+               {"--force", "Add the address even if another host is using it, or a node cannot be checked"},
+               {"--via METHOD", "Direct traffic by arp (default), probe:PORT, hetzner, digitalocean, aws or hook:PATH"},
+               {"--token-file FILE", "Read the API token for hetzner or digitalocean from this file"},
+               {"--endpoint URL", "Use this API server for hetzner or digitalocean"},
+               {"--nic NAME", "Put the address on this network interface"},
                {"--prefer NODE,NODE", "Set the preferred nodes, highest priority first"},
                {"--stay", "Do not fail back when a preferred node returns"},
                {"--without-quorum", "Keep the address active even if quorum is lost"},

@@ -11,6 +11,7 @@
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/http_api.hpp"
 #include "common/message/codes/readiness.hpp"
+#include "common/message/codes/via.hpp"
 #include "resmgr/model/meta_attributes.hpp"
 #include "resmgr/model/secret.hpp"
 
@@ -60,6 +61,7 @@ UserMessage description_of(std::string_view meta_attribute) {
       {"relevo-check-command", msg::doctor::meta_check_command},
       {"relevo-drain", msg::http_api::change_meta_relevo_drain},
       {"relevo-local-files", msg::readiness::meta_local_files},
+      {"relevo-parallel-addresses", msg::via::meta_parallel_addresses},
       {"relevo-start-alone", msg::api::meta_relevo_start_alone},
       {"relevo-takeover-check", msg::http_api::change_meta_relevo_takeover_check},
       {"relevo-trial-interval", msg::readiness::meta_trial_interval},

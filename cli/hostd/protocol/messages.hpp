@@ -171,6 +171,10 @@ struct Probe { std::string id{}, target{}; RELEVO_WIRE(id, target) };
 /// `gap_ms` is the longest time between two successes.
 struct ProbeCounts { std::int64_t successes = 0, gap_ms = 0; RELEVO_WIRE(successes, gap_ms) };
 
+// ---- `relevo vip`
+struct AddressCheck { std::string node{}; std::map<std::string, std::string> parameters{}; RELEVO_WIRE(node, parameters) };
+struct AddressVerdict { bool is_local = true; std::string problem{}; RELEVO_WIRE(is_local, problem) };
+
 // ---- `relevo fencing`
 struct SbdInspection { std::map<std::string, std::string> variables{}; unsigned level = 0; RELEVO_WIRE(variables, level) };
 struct SbdChange {

@@ -207,6 +207,9 @@ class Operations {
   Operation<cli::service::LogQuery, cli::service::NodeLog> service_logs =
       add({{"service-logs"}, child, relayed, 20s, quiet});
 
+  // `relevo vip`
+  Operation<AddressCheck, AddressVerdict> check_address = add({{"address-check"}, child, relayed, 45s});
+
   // `relevo fencing`
   Operation<SbdInspection, sbd_admin::NodeReport> inspect_sbd =
       add({{"sbd", "action", "inspect"}, child, relayed, 30s});

@@ -69,6 +69,7 @@ SELECTION = {
     "scheduler": "*",
     "secret": "value_missing value_damaged key_missing",
     "self_fencing": "*",
+    "via": "confirmed not_confirmed meta_*",
     "service": "* !enabled_on_new_node",
     "service_lifecycle": "*",
     "service_update": "* !value_empty",

@@ -194,8 +194,10 @@ std::string address_in_use(session::Session& session, const ImportPlan& plan) {
     std::map<Address, std::future<edit::AddressProbeResult>> results;
     for (auto i = first; i < std::min(first + parallel_probes, added.size()); ++i)
       results[added[i]] = std::async(probe, edit::AddressRequest{added[i], "", std::nullopt});
+    // A gateway may answer for any address outside the local subnets.
     for (auto& [ip, result] : results)
-      if (const auto mac = result.get().responder_mac; !mac.empty()) return fmt::format("{} ({})", ip_text(ip), mac);
+      if (const auto facts = result.get(); !facts.responder_mac.empty() && facts.interface_error.empty())
+        return fmt::format("{} ({})", ip_text(ip), facts.responder_mac);
   }
   return {};
 }

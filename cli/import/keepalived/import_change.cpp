@@ -21,6 +21,7 @@
 #include "resmgr/edit/vip/quorum_settings.hpp"
 #include "resmgr/model/vip_score.hpp"
 #include "resmgr/rules/attribute_reader.hpp"
+#include "resmgr/model/address_agent.hpp"
 
 namespace relevo::cli::keepalived {
 namespace {
@@ -218,10 +219,12 @@ void ImportChangeBuilder::fill_group(pugi::xml_node group, const Service& servic
   // A route may depend on the address that replaces a removed one, so move the routes after all addresses.
   if (has_lost_address)
     for (const auto& route : routes) group.append_move(element(group, "primitive", route));
-  // The stickiness of a group is the sum over its active members. Set it only on the first member, which is active
-  // whenever any member is.
+  // The stickiness of a group is the sum over its active members. Set it only on the first member, whose start
+  // is sent first.
   for (const auto& member : group.children("primitive"))
     if (members.contains(id_of(member))) set_stickiness(member, service, member == group.child("primitive"));
+  if (members.size() > 1 && cib::ResourceView(group).own_meta(model::parallel_addresses_attribute).empty())
+    edit::update_block(draft_, group, "meta_attributes", {{model::parallel_addresses_attribute, "true"}});
 }
 
 /// Creates or updates the resources and constraints of one service.

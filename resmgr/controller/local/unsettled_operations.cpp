@@ -7,6 +7,7 @@
 
 #include "common/message/codes/controller.hpp"
 #include "resmgr/controller/replica/history.hpp"
+#include "resmgr/executor/batched.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/model/ocf.hpp"
@@ -25,6 +26,11 @@ bool changes_resource(const executor::Operation& operation) {
 
 void UnsettledOperations::began(const executor::Operation& operation) {
   if (!changes_resource(operation)) return;
+  // The whole list is saved at each change, which would take longer than a batch of addresses. An address is never half
+  // started, so the probe of the next process shows its state.
+  constexpr std::size_t short_list = 8;
+  if (entries_.size() >= short_list && executor::is_plain_address(operation) && !entries_.contains(operation.resource))
+    return;
   auto& entry = entries_[operation.resource];
   entry.operation = operation;
   ++entry.in_flight;
@@ -34,9 +40,13 @@ void UnsettledOperations::began(const executor::Operation& operation) {
 void UnsettledOperations::ended(const executor::OperationResult& result) {
   const auto& operation = result.operation;
   const auto found = entries_.find(operation.resource);
-  if (found == entries_.end()) return;
-  auto& entry = found->second;
   const bool is_change = changes_resource(operation);
+  if (found == entries_.end()) {
+    // A probe would not show that a stop has failed.
+    if (operation.task == "stop" && is_failure(result) && executor::is_plain_address(operation)) inherit(operation);
+    return;
+  }
+  auto& entry = found->second;
   if (is_change && entry.in_flight > 0) --entry.in_flight;
   // Only a successful result shows the state of the resource, and only if no other change is still running.
   if (entry.in_flight > 0 || result.status != model::OpStatus::done || is_failure(result)) return;

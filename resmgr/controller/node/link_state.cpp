@@ -65,7 +65,10 @@ std::vector<std::string> LinkState::take_recovered(const std::vector<LinkFailure
 std::vector<CleanupRequest> LinkState::take_cleanups(const NodeView& node, Turn& turn) {
   const auto& replica = node.replica;
   if (!node.sync.is_synced() || !replica.may_act() || !is_due(turn.now)) return {};
+  const auto version = replica.cib().version();
+  if (empty_search_ && empty_search_->first == version && turn.now < empty_search_->second + cleanup_interval) return {};
   const auto failures = link_failures(replica.cib(), node.uuid(), node.local.failure_reasons());
+  empty_search_ = failures.empty() ? std::optional(std::pair(version, turn.now)) : std::nullopt;
   const bool alone = replica.seniority().size() < 2 && node.membership.configured_nodes() > 1;
   const auto recovered = take_recovered(failures, alone, turn.now);
   if (recovered.empty()) return {};

@@ -33,6 +33,8 @@ class LinkState {
 
   std::map<std::string, Instant, std::less<>> since_;
   Instant next_check_;
+  /// The last search that found no failure. An idle node with many resources repeats it only rarely.
+  std::optional<std::pair<cib::Version, Instant>> empty_search_;
 };
 
 }  // namespace relevo::controller

@@ -6,6 +6,8 @@
 #include "resmgr/scheduler/actions/actions.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
 #include "resmgr/scheduler/placement/resource_queries.hpp"
+#include "common/base/text.hpp"
+#include "resmgr/model/address_agent.hpp"
 
 namespace relevo::scheduler {
 namespace {
@@ -245,21 +247,33 @@ StateIndex RuleBuilder::resource_state(ResourceIndex resource, bool promotion, c
 
 /// Makes each group member depend on the previous one, separately for each instance of a cloned group.
 /// In a promotable group, the promoted roles depend on each other in the same way.
+/// With relevo-parallel-addresses, consecutive virtual IPs count as one member.
 void RuleBuilder::add_group_rules() {
   for (const ResourceIndex r : cluster_.resources.indexes()) {
     const Resource& group = cluster_.resources[r];
     if (group.kind != ResourceKind::group || !group.ordered) continue;
-    std::optional<ResourceIndex> before;
+    const bool has_parallel_addresses = std::ranges::any_of(meta_attributes(cluster_, r), [](const Attribute& a) {
+      return a.name == model::parallel_addresses_attribute && parse_bool(a.value).value_or(false);
+    });
+    const auto is_parallel = [&](ResourceIndex member) {
+      const Resource& row = cluster_.resources[member];
+      return has_parallel_addresses && model::is_address_agent(row.agent_class, row.provider, row.type);
+    };
+    std::vector<ResourceIndex> previous_stage, stage;
     for (const ResourceIndex member : group.children) {
-      if (before)
+      if (stage.empty() || !is_parallel(member) || !is_parallel(stage.back())) {
+        previous_stage.swap(stage);
+        stage.clear();
+      }
+      stage.push_back(member);
+      for (const ResourceIndex before : previous_stage)
         for (std::uint32_t k = 0;
-             k < cluster_.resources[member].instances.count && k < cluster_.resources[*before].instances.count; ++k) {
-          const InstanceIndex a = cluster_.resources[*before].instances[k], b = cluster_.resources[member].instances[k];
+             k < cluster_.resources[member].instances.count && k < cluster_.resources[before].instances.count; ++k) {
+          const InstanceIndex a = cluster_.resources[before].instances[k], b = cluster_.resources[member].instances[k];
           require(running_state(a), running_state(b));
           const bool promoted = rules_.states[promoted_state(b)].now || rules_.states[promoted_state(b)].later;
           if (promoted) require(promoted_state(a), promoted_state(b));
         }
-      before = member;
     }
   }
 }

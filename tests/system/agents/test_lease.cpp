@@ -81,7 +81,7 @@ TEST_CASE("lease: the keeper holds the address while it is allowed to, and lets 
   // With many resources, the keeper finds the leases in a listing of the directory.
   std::vector<std::string> resources{"vip"};
   for (int others = GENERATE(1, 100); others > 0; --others) resources.push_back("other" + std::to_string(others));
-  keeper.set_resources(resources);
+  for (const auto& resource : resources) keeper.set_active(resource, true);
   CHECK(run_agent(agent, "start", state, {{"ip", "10.9.0.100"}}, with_lease).exit_code == 0);
   keeper.allow(true);
   run_for(loop, 2500ms);
@@ -99,7 +99,7 @@ TEST_CASE("lease: addresses are taken away although a slow stop has removed thei
   const Folder state;
   io::Loop loop;
   resmgr::LeaseKeeper keeper(loop, {state.path(), 50ms});
-  keeper.set_resources({"vip", "other"});
+  for (const auto* resource : {"vip", "other"}) keeper.set_active(resource, true);
   CHECK(run_agent(agent, "start", state, {{"ip", "10.9.0.100"}}, with_lease).exit_code == 0);
   const auto other = on_va("10.9.0.101", 24, 30);
   REQUIRE(net::extend_address(other, "va"));
@@ -123,7 +123,7 @@ TEST_CASE("lease: an address that came just after its link was lost is told, too
   resmgr::LeaseKeeper keeper(loop, {state.path(), 50ms});
   std::string told;
   keeper.on_stranded([&](const std::string& resource) { told += resource + "\n"; });
-  keeper.set_resources({"vip"});
+  keeper.set_active("vip", true);
   keeper.allow(true);
   keeper.set_links({"lo"});
   CHECK(run_agent(agent, "start", state, {{"ip", "10.9.0.100"}}, with_lease).exit_code == 0);
@@ -145,7 +145,7 @@ TEST_CASE("lease: a lost address is told once, a stopped one never", "[agents]")
   std::string told;
   keeper.on_lost(
       [&](const std::string& resource, const UserMessage& reason) { told += resource + ": " + reason.text() + "\n"; });
-  keeper.set_resources({"vip"});
+  keeper.set_active("vip", true);
   keeper.allow(true);
   const Parameters vip{{"ip", "10.9.0.100"}};
   CHECK(run_agent(agent, "start", state, vip, with_lease).exit_code == 0);
@@ -169,7 +169,7 @@ TEST_CASE("lease: an address that is removed is missed at once, not in the next 
   resmgr::LeaseKeeper keeper(loop, {state.path(), std::chrono::hours(1)});
   int lost = 0;
   keeper.on_lost([&](const std::string&, const UserMessage&) { ++lost; });
-  keeper.set_resources({"vip"});
+  keeper.set_active("vip", true);
   CHECK(run_agent(agent, "start", state, {{"ip", "10.9.0.100"}}, {{"RELEVO_LEASE_SECONDS", "60"}}).exit_code == 0);
   keeper.allow(true);
   run_for(loop, 50ms);
@@ -187,9 +187,8 @@ TEST_CASE("lease: a stop waits for a renewal at work, and nothing renews after i
   std::atomic<bool> stopped = false;
   std::thread stop;
   {
-    const auto held = net::try_hold_lease(state.path(), "vip");
-    REQUIRE(held);
-    CHECK_FALSE(net::try_hold_lease(state.path(), "vip"));
+    const net::RenewalLock lock(state.path());
+    REQUIRE(lock.is_held());
     stop = std::thread([&] {
       run_agent(agent, "stop", state, {{"ip", "10.9.0.100"}});
       stopped = true;
@@ -200,7 +199,7 @@ TEST_CASE("lease: a stop waits for a renewal at work, and nothing renews after i
   }
   stop.join();
   CHECK_FALSE(is_there(hosts));
-  CHECK_FALSE(net::try_hold_lease(state.path(), "vip"));
+  CHECK_FALSE(net::read_lease(state.path(), "vip"));
 }
 
 TEST_CASE("lease: an address that goes while it is renewed does not come back", "[agents]") {
@@ -209,7 +208,7 @@ TEST_CASE("lease: an address that goes while it is renewed does not come back", 
   const Folder state;
   io::Loop loop;
   resmgr::LeaseKeeper keeper(loop, {state.path(), 1ms});
-  keeper.set_resources({"vip"});
+  keeper.set_active("vip", true);
   keeper.allow(true);
   const auto vip = on_va("10.9.0.100", 24, 30), due = on_va("10.9.0.100", 24, 10);
   const net::LeaseRecord record{vip.ip, 24, "va", std::chrono::seconds(30)};
@@ -258,7 +257,7 @@ TEST_CASE("lease: an address of another manager gets a lease after a monitor, an
   const auto lifetime = [&] { return hosts.here("ip -o addr show to 10.9.0.100"); };
   io::Loop loop;
   resmgr::LeaseKeeper keeper(loop, {state.path(), 50ms});
-  keeper.set_resources({"vip"});
+  keeper.set_active("vip", true);
   keeper.allow(true);
   hosts.here("ip addr add 10.9.0.100/24 metric 77 dev va");
   CHECK(run_agent(agent, "monitor", state, {{"ip", "10.9.0.100"}}, with_lease).exit_code == 0);

@@ -48,7 +48,7 @@ class Manager {
 struct GuardedNode {
   GuardedNode() {
     keeper.on_lost([this](const std::string&, const UserMessage&) { ++losses; });
-    keeper.set_resources({"vip"});
+    keeper.set_active("vip", true);
     keeper.set_unmanaged({});
     REQUIRE(run("start") == 0);
     keeper.allow(true);
@@ -103,7 +103,7 @@ TEST_CASE("guard: renewals do not wake the programs that watch addresses", "[age
 TEST_CASE("guard: the address goes at the end of its lease if the resource manager hangs", "[agents]") {
   if (!can_make_hosts()) return;
   GuardedNode node;
-  const auto held = net::try_hold_lease(node.state.path(), "vip");
+  const net::RenewalLock lock(node.state.path());
   SECTION("while the guard runs") {}
   SECTION("while the guard is stopped too") {
     ::usleep(100'000);
@@ -116,7 +116,8 @@ TEST_CASE("guard: the address goes at the end of its lease if the resource manag
 TEST_CASE("guard: the kernel gets the lease back when the resource manager exits", "[agents]") {
   if (!can_make_hosts()) return;
   GuardedNode node;
-  node.guard.keep_only({});
+  node.guard.forget("vip");
+  node.guard.exit_if_idle(false);
   ::usleep(700'000);
   CHECK((node.lifetime() == 1 || node.lifetime() == 2));
   CHECK(node.hosts.here("pgrep -xf 'IPaddr2 --lease-guard " + node.state.path() + "' || true").empty());
@@ -227,8 +228,8 @@ TEST_CASE("restoration: the first round already notes the host's own address", "
   if (!can_make_hosts()) return;
   GuardedNode node;
   node.keeper.allow(false);
-  node.keeper.set_resources({});
-  node.keeper.set_resources({"vip"});
+  node.keeper.set_active("vip", false);
+  node.keeper.set_active("vip", true);
   node.keeper.allow(true);
   const Manager manager;
   manager.remove(vip);

@@ -39,7 +39,7 @@ std::string routes_of(const Hosts& hosts) { return hosts.here("ip -4 route show 
 void unmanage_and_manage(const Folder& state) {
   relevo::io::Loop loop;
   relevo::resmgr::LeaseKeeper keeper(loop, {state.path()});
-  keeper.set_resources({"vip"});
+  keeper.set_active("vip", true);
   keeper.allow(true);
   keeper.set_unmanaged({"vip"});
   keeper.set_unmanaged({});
@@ -61,7 +61,7 @@ TEST_CASE("routes: those with the address as their source survive its removal, a
   SECTION("by the resource manager") {
     relevo::io::Loop loop;
     relevo::resmgr::LeaseKeeper keeper(loop, {state.path()});
-    keeper.set_resources({"vip"});
+    keeper.set_active("vip", true);
     keeper.drop_addresses();
   }
   SECTION("by the kernel") {

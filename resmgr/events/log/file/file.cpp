@@ -131,13 +131,16 @@ Result<std::string> read_backwards(const std::string& path, std::int64_t until,
   }
 }
 
-std::size_t append_entry(const std::string& path, const Entry& entry) {
-  const auto line = encode(entry) + "\n";
+std::size_t append_entry(const std::string& path, const Entry& entry) { return append_entries(path, {&entry, 1}); }
+
+std::size_t append_entries(const std::string& path, std::span<const Entry> entries) {
   const auto file = lock(path, O_WRONLY | O_APPEND | O_CREAT);
   if (!file.valid()) return 0;
   const auto before = size_of(file);
-  if (is_recorded_in(path, entry)) return before;
-  if (write_all(file, line)) return before + line.size();
+  std::string lines;
+  for (const auto& entry : entries)
+    if (!is_recorded_in(path, entry)) lines.append(encode(entry)).push_back('\n');
+  if (write_all(file, lines)) return before + lines.size();
   // The disk is probably full, which the writer of the CIB reports. A partial line would corrupt the next one.
   (void)!::ftruncate(file.get(), static_cast<off_t>(before));
   return 0;

@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <limits>
+#include <span>
 #include <string>
 
 #include "common/base/result.hpp"
@@ -30,6 +31,8 @@ Result<std::string> read_backwards(const std::string& path, std::int64_t until,
 /// Appends an entry, unless it is a change that has already been merged from another host.
 /// Returns the resulting file size. Returns 0 if the file cannot be written, and the entry is then lost.
 std::size_t append_entry(const std::string& path, const Entry& entry);
+/// Does the same for several entries with one write.
+std::size_t append_entries(const std::string& path, std::span<const Entry> entries);
 /// Replaces the lines from the byte `offset` onwards with the result of `change`.
 ///
 /// The end of a large file is overwritten in place. A reader may then see a damaged line for a moment, and a power loss

@@ -179,6 +179,16 @@ def the_periodic_checks_attempt_a_due_trial(cluster: Cluster) -> None:
         expect_equal("has no result" in status, is_attempted, f"the attempt with the interval {interval}")
 
 
+@checks("meta", "relevo-parallel-addresses")
+def parallel_addresses_do_not_restart_each_other(cluster: Cluster) -> None:
+    cluster.apply(*(f"resource create ip{n} IPaddr2 ip=172.31.0.20{n} --group web" for n in (1, 2)), f"constraint location web prefers {N1}")
+    for count, value in enumerate(("false", "true"), 1):
+        cluster.apply(f"resource meta web relevo-parallel-addresses={value}")
+        before = cluster.entry(N1, "ip2_last_0")["call-id"]
+        cluster.apply(f"resource update ip1 arp_count={count}")
+        expect_equal(cluster.entry(N1, "ip2_last_0")["call-id"] == before, value == "true", f"the second address stays with {value}")
+
+
 @checks("meta", "collocated")
 def a_group_can_spread_over_nodes(cluster: Cluster) -> None:
     cluster.apply(*cluster.resource("a"), *cluster.resource("b"), "resource group add pair a b",

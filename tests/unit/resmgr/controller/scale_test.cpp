@@ -169,7 +169,7 @@ TEST_CASE("a large history is trimmed only if it has expired entries") {
   resmgr::EventLogWriter writer(path);
   const auto write_megabytes = [&](int count, std::int64_t day) {
     for (int i = 0; i < 10 * count; ++i)
-      writer.add(events::event_entry({1700000000 + day * 86400}, {verbatim(std::string(100'000, 'x'))}));
+      writer.add(std::vector{events::event_entry({1700000000 + day * 86400}, {verbatim(std::string(100'000, 'x'))})});
     return events::decode(io::read_file(path).value()).size();
   };
   CHECK(write_megabytes(5, 0) == 50);

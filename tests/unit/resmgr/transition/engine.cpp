@@ -106,6 +106,30 @@ TEST_CASE("engine: limits hold actions back, in the cluster and on one node", "[
   CHECK(told(engine.fire(start)) == "start r on a");
 }
 
+TEST_CASE("engine: virtual IPs are sent in batches, and take no turn from other resources", "[transition]") {
+  Maker maker;
+  for (int i = 0; i < 12; ++i) {
+    const auto name = std::to_string(i);
+    maker.add(name, Task::monitor, "a", {maker.add(name, Task::start, "a")});
+  }
+  for (auto& resource : maker.plan.resources) {
+    resource.standard = "ocf";
+    resource.provider = "heartbeat";
+    resource.type = "IPaddr2";
+  }
+  maker.add("web", Task::start, "a");
+  Engine engine;
+  engine.set_plan(maker.plan, {.node_limit = 1, .address_limit = 8});
+  CHECK(engine.fire(start).size() == 9);
+  for (int i = 0; i < 4; ++i) {
+    CHECK(engine.fire(start).empty());
+    ok(engine, std::to_string(i).c_str(), "start", "a");
+  }
+  CHECK(told(engine.fire(start)) == "start 8 on a, start 9 on a, start 10 on a, start 11 on a");
+  for (int i = 4; i < 12; ++i) ok(engine, std::to_string(i).c_str(), "start", "a");
+  CHECK(engine.fire(start).size() == 8);
+}
+
 TEST_CASE("engine: a new plan that wants the same adopts what is in flight and does not fire it twice",
           "[transition]") {
   Maker first;

@@ -2,6 +2,7 @@
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/announcer.hpp"
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -54,19 +55,6 @@ bool is_here(const Settings& s, const net::Link& link) {
          });
 }
 
-void let_go_of_everything() {
-  ::setsid();
-  const int null = ::open("/dev/null", O_RDWR);
-  for (const int fd : {0, 1, 2}) ::dup2(null, fd);
-  ::close_range(3, ~0U, 0);
-  // The agent's caller may have blocked or ignored what ends this process.
-  std::signal(SIGTERM, SIG_DFL);
-  sigset_t none;
-  sigemptyset(&none);
-  sigprocmask(SIG_SETMASK, &none, nullptr);
-  if (::chdir("/") != 0) return;
-}
-
 [[noreturn]] void announce_in_background(const Settings& s, const net::Link& link, long rounds) {
   const auto ms = s.arp_interval.count();
   for (long i = 0; i < rounds; ++i) {
@@ -82,15 +70,29 @@ void let_go_of_everything() {
 
 }  // namespace
 
-Status announce_burst(const Settings& s, const net::Link& link, long count) {
-  stop_announcing(s);
+void detach_process(unsigned first_closed) {
+  ::setsid();
+  const int null = ::open("/dev/null", O_RDWR);
+  for (const int fd : {0, 1, 2}) ::dup2(null, fd);
+  ::close_range(first_closed, ~0U, 0);
+  // The agent's caller may have blocked or ignored what ends this process.
+  std::signal(SIGTERM, SIG_DFL);
+  sigset_t none;
+  sigemptyset(&none);
+  sigprocmask(SIG_SETMASK, &none, nullptr);
+  if (::chdir("/") != 0) return;
+}
+
+Status ProcessAnnouncer::begin(const Settings& s, const net::Link& link, long count) {
+  cancel(s);
   if (count <= 0) return {};
   const auto first = net::announce(link, s.ip);
   if (count == 1 || link.loopback) return first;
+  ::mkdir(s.state_folder.c_str(), 0755);
   const pid_t middle = ::fork();
   if (middle < 0) return fail(msg::agent::cannot_fork_announcer(ip_text(s.ip)));
   if (middle == 0) {
-    let_go_of_everything();
+    detach_process();
     const pid_t worker = ::fork();
     if (worker == 0) announce_in_background(s, link, count - 1);
     // Written before the start ends, so that a stop that follows at once finds it.
@@ -103,7 +105,7 @@ Status announce_burst(const Settings& s, const net::Link& link, long count) {
   return first;
 }
 
-void stop_announcing(const Settings& s) {
+void ProcessAnnouncer::cancel(const Settings& s) {
   const auto pid = read_pid(pid_file(s));
   if (!pid) return;
   const auto own = program_of("self");

@@ -1,16 +1,18 @@
 // The burst of announcements after a start: the first at once, the rest by a process of its own.
 #pragma once
 
-#include "agents/ocf/resource.d/heartbeat/IPaddr2/settings.hpp"
-#include "common/net/links.hpp"
+#include "agents/address/actions.hpp"
 
 namespace relevo::agents::ipaddr2 {
 
-/// Announces once, now, and leaves `count` - 1 further rounds to a background process that holds none of our
-/// descriptors and is nobody's zombie. It gives up as soon as the address is not here any more.
-Status announce_burst(const Settings& settings, const net::Link& link, long count);
+/// Leaves the later announcements to a detached process, so that the agent can exit.
+class ProcessAnnouncer final : public Announcer {
+ public:
+  Status begin(const Settings& s, const net::Link& link, long count) override;
+  void cancel(const Settings& s) override;
+};
 
-/// Ends the background process of an earlier start.
-void stop_announcing(const Settings& settings);
+/// Makes a forked process independent of the agent's caller. It closes the descriptors from `first_closed` on.
+void detach_process(unsigned first_closed = 3);
 
 }  // namespace relevo::agents::ipaddr2

@@ -5,6 +5,7 @@
 #include <fstream>
 #include <utility>
 
+#include "common/net/host.hpp"
 #include "common/net/lease.hpp"
 #include "resmgr/model/instance_name.hpp"
 
@@ -72,11 +73,10 @@ CutOffGuard::Time CutOffGuard::needed_until(Time now) {
 /// The records are read because the resource manager may die before it has sent the lease of a new address.
 std::map<std::string, net::InterfaceAddress> CutOffGuard::leased_addresses() const {
   std::map<std::string, net::InterfaceAddress> leased;
-  const auto addresses = net::addresses();
-  if (!addresses) return leased;
+  net::Host host;
   for (const auto& resource : net::leased_resources(state_folder_)) {
     const auto record = net::read_lease(state_folder_, resource);
-    const auto* address = record ? net::find_leased(*addresses, *record) : nullptr;
+    const auto* address = record ? net::find_leased(host, *record) : nullptr;
     // The address of an unmanaged resource has no lease.
     if (address != nullptr && address->valid_lft != net::forever) leased.emplace(resource, *address);
   }

@@ -19,6 +19,7 @@
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/cut_off_guard.hpp"
 #include "common/base/time.hpp"
 #include "common/net/guarded_lease.hpp"
+#include "common/net/host.hpp"
 #include "common/net/lease.hpp"
 
 namespace relevo::agents::ipaddr2 {
@@ -38,7 +39,7 @@ void protect_guard() {
   const sched_param priority{::sched_get_priority_min(SCHED_RR)};
   ::sched_setscheduler(0, SCHED_RR, &priority);
   // The listing loads the code that the end of a lease needs, so that it is locked too.
-  (void)net::addresses();
+  (void)net::Host().addresses();
   ::mlockall(MCL_CURRENT | MCL_ONFAULT);
 }
 
@@ -64,6 +65,14 @@ bool receive_messages(GuardedLeases& leases, CutOffGuard& cut_off) {
       cut_off.set_rule(std::move(*rule));
       continue;
     }
+    if (const auto extension = net::decode_lease_extension(message)) {
+      for (auto& [resource, lease] : leases) {
+        if (lease.end != extension->from) continue;
+        lease.end = extension->to;
+        cut_off.on_renewal(resource);
+      }
+      continue;
+    }
     for (const auto& lease : net::decode_guarded_leases(message)) {
       leases.insert_or_assign(lease.resource, lease);
       cut_off.on_renewal(lease.resource);
@@ -71,42 +80,47 @@ bool receive_messages(GuardedLeases& leases, CutOffGuard& cut_off) {
   }
 }
 
+const net::InterfaceAddress* guarded_address(net::Host& host, const net::GuardedLease& lease) {
+  for (auto [one, end] = host.addresses()->equal_range(lease.ip); one != end; ++one)
+    if (one->second.created == lease.created && one->second.interface == lease.interface) return &one->second;
+  return nullptr;
+}
+
 /// Removes the address if its lease has ended, or else makes the kernel end it. Returns whether nothing is left to do.
-bool enforce_lease(const net::GuardedLease& lease, bool is_locked, const std::vector<net::InterfaceAddress>& all) {
-  const auto found = std::ranges::find_if(all, [&](const net::InterfaceAddress& one) {
-    return one.created == lease.created && one.interface == lease.interface && one.ip == lease.ip;
-  });
+bool enforce_lease(const std::string& folder, const net::GuardedLease& lease, const net::RenewalLock& lock,
+                   net::Host& host) {
+  const auto* found = guarded_address(host, lease);
   // The address of an unmanaged resource has no lease.
-  if (found == all.end() || found->valid_lft == net::forever) return true;
+  if (found == nullptr || found->valid_lft == net::forever) return true;
   const auto time_left = std::chrono::ceil<std::chrono::seconds>(lease.end - GuardClock::now()).count();
   if (time_left <= 0) {
-    const auto removed = net::remove_address(*found, "");
+    const auto removed = host.remove_address(*found, "");
     return removed || removed.error().kind == ErrorKind::not_found;
   }
   auto shortened = *found;
   shortened.valid_lft = static_cast<std::uint32_t>(time_left);
   shortened.preferred_lft = std::min(shortened.preferred_lft, shortened.valid_lft);
-  return found->valid_lft <= shortened.valid_lft || (is_locked && net::extend_address(shortened, ""));
+  // Setting a lifetime would add an address that a stop has just removed. A stop removes the record first.
+  return found->valid_lft <= shortened.valid_lft || 
+         (lock.is_held() && net::read_lease(folder, lease.resource) && host.extend_address(shortened, ""));
 }
 
 /// Enforces the leases that have ended, or all of them, and forgets those for which that has succeeded.
 void enforce_leases(const std::string& folder, GuardedLeases& leases, bool all_leases) {
-  constexpr std::size_t batch_size = 256;  // each lock is an open file
-  for (auto next = leases.begin(); next != leases.end();) {
-    std::vector<std::pair<GuardedLeases::iterator, std::optional<net::HeldLease>>> batch;
-    // Setting a lifetime would add an address that a stop has just removed, so it needs the lock. A removal must not
-    // wait for the lock, which a hung resource manager may hold.
-    for (; next != leases.end() && batch.size() < batch_size; ++next) {
-      if (next->second.end <= GuardClock::now())
-        batch.emplace_back(next, std::nullopt);
-      else if (all_leases)
-        batch.emplace_back(next, net::try_hold_lease(folder, next->first));
-    }
-    if (batch.empty()) return;
-    const auto addresses = net::addresses();
-    for (const auto& [lease, lock] : batch)
-      if (addresses && enforce_lease(lease->second, lock.has_value(), *addresses)) leases.erase(lease);
-  }
+  std::vector<GuardedLeases::iterator> due;
+  const auto now = GuardClock::now();
+  for (auto one = leases.begin(); one != leases.end(); ++one)
+    if (all_leases || one->second.end <= now) due.push_back(one);
+  if (due.empty()) return;
+  const net::RenewalLock lock(folder);
+  net::Host host;
+  if (!host.addresses()) return;
+  std::ranges::stable_partition(due, [&](const auto& one) {
+    const auto* address = guarded_address(host, one->second);
+    return address == nullptr || !net::is_primary(*address);
+  });
+  for (const auto& one : due)
+    if (enforce_lease(folder, one->second, lock, host)) leases.erase(one);
 }
 
 /// Returns the ID of the guard process that has started last, as text. It is empty if no guard could record it.
@@ -134,7 +148,7 @@ int run_lease_guard(const std::string& state_folder) {
   if (::timer_create(CLOCK_MONOTONIC, &resume, &timer) != 0) return 1;
   protect_guard();
   // If this fails, the resource manager has died since it started this process. Its rule is still in the socket.
-  ::send(STDIN_FILENO, "", 1, MSG_NOSIGNAL);
+  ::send(STDIN_FILENO, &net::guard_with_extensions, 1, MSG_NOSIGNAL);
   const auto guard_path = state_folder + "/newest-lease-guard";
   const auto own_record = record_guard(guard_path);
   GuardedLeases leases;
@@ -152,8 +166,7 @@ int run_lease_guard(const std::string& state_folder) {
       if (now >= exit_time) return 0;
       next = std::min(next.value_or(exit_time), exit_time);
     }
-    for (const auto& [resource, lease] : leases) {
-      const auto now = GuardClock::now();
+    for (const auto now = GuardClock::now(); const auto& [resource, lease] : leases) {
       const auto due = is_connected && lease.end > now ? lease.end : now + guard_retry_delay;
       next = std::min(next.value_or(due), due);
     }

@@ -1,5 +1,5 @@
 // The metadata of ocf:heartbeat:IPaddr2. Parameter names and defaults are those of the standard agent.
-#include "agents/ocf/resource.d/heartbeat/IPaddr2/settings.hpp"
+#include "agents/address/settings.hpp"
 
 namespace relevo::agents::ipaddr2 {
 namespace {
@@ -65,6 +65,15 @@ std::vector<ParameterInfo> parameters() {
        "not removed automatically if the cluster daemons fail."},
       {"check_link_status", "boolean", "true", "Check the link status",
        "If true, the monitor fails while the interface has no carrier."},
+      {model::via_parameter, "string", "", "How the network finds the address",
+       "One of 'arp', 'probe:PORT', 'hetzner', 'digitalocean', 'aws' and 'hook:PATH'. If it is set, the address may be "
+       "outside the subnets of the host. Only 'arp' sends announcements."},
+      {model::via_token_parameter, "string", "", "API token of the provider",
+       "The API token for 'hetzner' and 'digitalocean'. Store it with 'relevo secret set'.", false, false, true},
+      {model::via_endpoint_parameter, "string", "", "API endpoint of the provider",
+       "The base URL of the provider's API. If unset, the public API is used.", false, false, true},
+      {model::via_local_parameter, "boolean", "true", "Add the address to an interface",
+       "Set it to false if the provider translates the address to another address of the node."},
   };
 }
 

@@ -46,8 +46,10 @@ void update_guarded(const std::string& folder, std::vector<GuardedRoutes>& guard
   guarded.clear();
   for (const auto& resource : net::leased_resources(folder)) {
     const auto record = net::read_lease(folder, resource);
-    const auto* address = record ? net::find_leased(*all, *record) : nullptr;
-    if (address == nullptr) continue;
+    if (!record || std::ranges::find(*routes, record->ip, &net::SourceRoute::source) == routes->end()) continue;
+    const auto address = std::ranges::find_if(
+        *all, [&](const net::InterfaceAddress& one) { return one.ip == record->ip && one.prefix == record->prefix; });
+    if (address == all->end()) continue;
     if (auto dependent = net::routes_depending_on(*address, *routes, *all); !dependent.empty())
       guarded.push_back({resource, address->ip, address->created, std::move(dependent)});
   }

@@ -1,7 +1,8 @@
 // Writes and removes the lease record of a virtual IP, and detaches its routes before the address is removed.
-#include "agents/ocf/resource.d/heartbeat/IPaddr2/record.hpp"
+#include "agents/address/record.hpp"
 
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "common/net/lease.hpp"
 #include "common/net/source_routes.hpp"
@@ -22,13 +23,13 @@ Answer record_lease(const Settings& s, const net::InterfaceAddress& address, con
 }
 
 void adopt_address(const Settings& s, const net::InterfaceAddress& address, const std::string& interface_name) {
-  if (!s.lease || net::read_lease(s.state_folder, s.resource)) return;
+  if (!s.lease || ::access(net::lease_path(s.state_folder, s.resource).c_str(), F_OK) == 0) return;
   (void)record_lease(s, address, interface_name);  // after a failure, the next monitor tries again
 }
 
-void detach_routes(const Settings& s, const net::InterfaceAddress& address) {
+void detach_routes(net::Host& host, const Settings& s, const net::InterfaceAddress& address) {
   if (!s.lease || address.ip.family != Address::Family::v4) return;
-  if (const auto routes = net::source_routes()) net::detach_routes(s.state_folder, address, *routes);
+  net::detach_routes(s.state_folder, address, host.source_routes());
 }
 
 }  // namespace relevo::agents::ipaddr2

@@ -7,6 +7,7 @@
 
 #include "agents/lib/ocf.hpp"
 #include "common/base/address.hpp"
+#include "resmgr/model/via.hpp"
 
 namespace relevo::agents::ipaddr2 {
 
@@ -27,6 +28,9 @@ struct Settings {
   std::optional<std::uint32_t> preferred_lft;  ///< none: forever. Unit: s.
   std::string network_namespace;
   std::string state_folder;
+  model::Via via;
+  bool is_routed = false;  ///< `via` is set, so the address may be outside the host's subnets
+  bool is_local = true;    ///< see model::via_local_parameter
   std::optional<std::uint32_t> lease;  ///< kernel lifetime that somebody renews. Unit: s.
 };
 

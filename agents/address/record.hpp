@@ -1,8 +1,8 @@
 // The lease record: the file that tells the resource manager which address to renew (common/net/lease.hpp).
 #pragma once
 
-#include "agents/ocf/resource.d/heartbeat/IPaddr2/settings.hpp"
-#include "common/net/addresses.hpp"
+#include "agents/address/settings.hpp"
+#include "common/net/host.hpp"
 
 namespace relevo::agents::ipaddr2 {
 
@@ -14,6 +14,6 @@ Answer record_lease(const Settings& settings, const net::InterfaceAddress& addre
 /// administrator. The resource manager then gives the address a lease. An existing record is left unchanged.
 void adopt_address(const Settings& settings, const net::InterfaceAddress& address, const std::string& interface_name);
 /// Call this before a leased address is removed, so that the routes with the address as their source survive.
-void detach_routes(const Settings& s, const net::InterfaceAddress& address);
+void detach_routes(net::Host& host, const Settings& s, const net::InterfaceAddress& address);
 
 }  // namespace relevo::agents::ipaddr2

@@ -4,9 +4,8 @@
 #include <optional>
 #include <vector>
 
-#include "agents/ocf/resource.d/heartbeat/IPaddr2/settings.hpp"
-#include "common/net/addresses.hpp"
-#include "common/net/find_interface.hpp"
+#include "agents/address/settings.hpp"
+#include "common/net/host.hpp"
 
 namespace relevo::agents::ipaddr2 {
 
@@ -21,14 +20,16 @@ enum class Condition {
 struct Presence {
   Condition condition = Condition::absent;
   net::InterfaceAddress address;
-  net::Link link;
+  const net::Link* link = nullptr;  ///< owned by the Host; null if the address is absent
 };
 
 /// Enters the network namespace asked for. Errors: it cannot be entered.
 Status enter_namespace(const Settings& settings);
+/// Returns the interface and the prefix that a start gives the address.
+Result<net::Place> find_place(net::Host& host, const Settings& settings);
 /// The address with exactly the prefix that start would give it, on any interface.
-Result<Presence> find_presence(const Settings& settings);
+Result<Presence> find_presence(net::Host& host, const Settings& settings);
 /// Every copy of the address that stop has to remove.
-Result<std::vector<net::InterfaceAddress>> copies(const Settings& settings);
+Result<std::vector<net::InterfaceAddress>> copies(net::Host& host, const Settings& settings);
 
 }  // namespace relevo::agents::ipaddr2

@@ -1,5 +1,5 @@
 // Detects parameters that the built-in IPaddr2 does not support, and executes the standard agent for them.
-#include "agents/ocf/resource.d/heartbeat/IPaddr2/delegate.hpp"
+#include "agents/address/delegate.hpp"
 
 #include <sys/stat.h>
 #include <unistd.h>

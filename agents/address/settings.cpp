@@ -1,9 +1,10 @@
 // See settings.hpp.
-#include "agents/ocf/resource.d/heartbeat/IPaddr2/settings.hpp"
+#include "agents/address/settings.hpp"
 
-#include "agents/ocf/resource.d/heartbeat/IPaddr2/delegate.hpp"
+#include "agents/address/delegate.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/agent.hpp"
+#include "common/message/codes/via.hpp"
 #include "common/net/addresses.hpp"
 #include "resmgr/model/ocf.hpp"
 
@@ -122,6 +123,24 @@ void take(const Result<T>& value, U& into, std::optional<Answer>& failure) {
   }
 }
 
+void read_via(const Call& call, Settings& s, std::optional<Answer>& failure) {
+  const auto text = call.parameter(model::via_parameter);
+  const auto via = model::parse_via(text.value_or("arp"));
+  s.is_routed = text.has_value();
+  if (s.is_routed && !s.prefix) s.prefix = s.ip.family == Address::Family::v6 ? 128 : 32;
+  if (call.action() == "stop") return;
+  s.via = via.value_or(model::Via());
+  take(call.boolean(model::via_local_parameter, true), s.is_local, failure);
+  if (!via) failure = Answer{model::ocf_not_configured, msg::via::unknown_method(text.value_or(""))};
+  if (via && s.via.hook.empty() && !s.is_local) failure = Answer{model::ocf_not_configured, msg::via::needs_hook()};
+  if (s.via.is_arp()) return;
+  // A cloud's gateway may answer for any address.
+  s.arp_count = s.arp_count_refresh = 0;
+  s.nodad = true;
+  // Requests to the provider must not come from an IPv6 address that the provider does not route here yet.
+  if (s.ip.family == Address::Family::v6 && !call.parameter("preferred_lft")) s.preferred_lft = 0;
+}
+
 }  // namespace
 
 tl::expected<Settings, Answer> read_settings(const Call& call) {
@@ -142,6 +161,7 @@ tl::expected<Settings, Answer> read_settings(const Call& call) {
     take(call.boolean(name, false), ignored, failure);
   }
   take(call.number("lvs_ipv6_addrlabel_value", 99, 0, 0xffffffffL), ignored, failure);
+  read_via(call, s, failure);
   // A stop removes what is there, whatever else is asked for.
   if (!failure && call.action() != "stop") failure = find_unsupported(call);
   if (failure) return Failure(*failure);

@@ -1,0 +1,1 @@
+relevo_library(agents_address SHELL DEPS relevo_agents_lib relevo_common_net relevo_common_base)

@@ -1,0 +1,1 @@
+relevo_library(resmgr_assignment PURE DEPS relevo_common_base)

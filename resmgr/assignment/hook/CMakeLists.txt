@@ -1,0 +1,2 @@
+relevo_library(resmgr_assignment_hook SHELL DEPS relevo_resmgr_assignment relevo_resmgr_executor relevo_resmgr_secrets
+  relevo_common_io relevo_common_base)
