@@ -36,6 +36,13 @@ void ServiceNotifier::ready() {
   watchdog_timer_.emplace(loop_, std::max<Duration>(watchdog_ / 4, 50ms), [this] { send_message("WATCHDOG=1"); });
 }
 
+void ServiceNotifier::set_grace_period(Duration grace) {
+  if (watchdog_ == Duration{}) return;
+  constexpr auto restart_time = 3s;
+  const auto timeout = std::max<Duration>(watchdog_, grace - restart_time);
+  send_message("WATCHDOG_USEC=" + std::to_string(timeout / std::chrono::microseconds(1)));
+}
+
 void ServiceNotifier::status(const std::string& text) { send_message("STATUS=" + text); }
 void ServiceNotifier::stopping() { send_message("STOPPING=1"); }
 

@@ -18,6 +18,9 @@ class ServiceNotifier {
   void ready();
   /// Sets the status line that `systemctl status` shows.
   void status(const std::string& text);
+  /// Raises systemd's watchdog timeout to just below a long grace period. systemd would otherwise treat a pause of the
+  /// whole host as a hang. A daemon that does hang is still restarted before the grace period ends.
+  void set_grace_period(Duration grace);
   /// Reports that a clean shutdown has begun.
   void stopping();
 

@@ -95,6 +95,7 @@ Welcome Daemon::welcome() const {
 }
 
 Status Daemon::start() {
+  on_grace_period_(setup_.config.totem.failure_grace.total);
   Notes notes = setup_.config.notes;
   const auto stored = store_.load(notes);
   // Without a stored number the clock gives one beyond any that an earlier life of this node can have reached.

@@ -54,6 +54,8 @@ class Daemon {
   [[nodiscard]] bool was_stopped() const { return stopping_ || stop_when_written_; }
   /// Called with each new one, from the loop. Before start().
   void on_quorum(std::function<void(const QuorumView&)> handler) { on_quorum_ = std::move(handler); }
+  /// Sets the handler that receives the grace period at the start and after each reload.
+  void on_grace_period(std::function<void(Duration)> handler) { on_grace_period_ = std::move(handler); }
 
  private:
   Daemon(io::Loop& loop, Setup setup);
@@ -154,6 +156,7 @@ class Daemon {
   io::Loop& loop_;
   std::optional<RingId> had_quorum_in_, lost_quorum_in_;  ///< the last Totem ring in which that happened
   std::function<void(const QuorumView&)> on_quorum_ = [](const QuorumView&) {};
+  std::function<void(Duration)> on_grace_period_ = [](Duration) {};
   Setup setup_;
   MeetingFile meeting_{setup_.root.run_dir()};
   RingStore store_;

@@ -86,6 +86,7 @@ int run(const membership::CommandLine& line, bool debug) {
   loop.on_signals({SIGHUP}, [&](int) { (*daemon)->reload([](const Result<std::string>&) {}); });  // the log has it
   io::ServiceNotifier manager(loop);
   (*daemon)->on_quorum([&](const QuorumView& quorum) { manager.status(quorum_line(quorum)); });
+  (*daemon)->on_grace_period([&](Duration grace) { manager.set_grace_period(grace); });
   if (auto started = (*daemon)->start(); !started) return log_failure(started.error());
   manager.ready();
   loop.run();

@@ -268,6 +268,7 @@ void Daemon::on_applied(const stack::Applied& applied) {
   log_with("");
   log::write(setup_.config.notes);
   sessions_->set_nodes(welcome());
+  on_grace_period_(setup_.config.totem.failure_grace.total);
   watchdog_->reconfigure(setup_.config);
   load_access([] {});
   if (!restart_.empty()) restart_needed_ = true;

@@ -41,6 +41,7 @@ int run(const std::string& root, const relevo::log::LogConfig& config) {
   resmgr::Daemon daemon(loop, io::find_root(root));
   io::ServiceNotifier manager(loop);
   daemon.on_state([&](const std::string& state) { manager.status(state); });
+  daemon.on_grace_period([&](Duration grace) { manager.set_grace_period(grace); });
   loop.on_signals({SIGTERM, SIGINT, SIGHUP, SIGPIPE}, [&](int signal) {
     if (signal == SIGTERM || signal == SIGINT) daemon.stop();
     if (signal == SIGHUP) {
