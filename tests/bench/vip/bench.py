@@ -12,6 +12,7 @@ import sys
 import time
 
 from support.figures import Series
+from support.footprint import host_processes, resident_mib
 
 SUPPORT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../support")
 ADDRESS = "172.31.0.20"
@@ -93,11 +94,6 @@ def processes(lab, node, programs):
     return lab.sh(node, "sh", "-c", f"ps -eo pid,args | grep -E '^ *[0-9]+ (/[^ ]*/)?({names})( |$)' | grep -v 'lab keeper' | awk '{{print $1}}'").split()
 
 
-def proportional_memory(lab, node, programs):
-    text = lab.sh(node, "sh", "-c", "for p in " + " ".join(processes(lab, node, programs)) + "; do cat /proc/$p/smaps_rollup; done")
-    return sum(int(kib) for kib in re.findall(r"^Pss:\s+(\d+)", text, re.M)) / 1024
-
-
 def spent(lab, node, programs):
     """Seconds of processor time, children that have ended included, and times that a thread went to sleep."""
     files = "/proc/$p/task/*/schedstat /proc/$p/stat /proc/$p/task/*/status"
@@ -118,9 +114,9 @@ def measure_side(side, product, series):
         home = lambda: lab.wait_owner("nodo1", limit=60, address=ADDRESS)  # noqa: E731
         home()
         if "vip.memory" in series:
-            series["vip.memory"].add(side, proportional_memory(lab, "nodo2", product.programs))
+            series["vip.memory"].add(side, resident_mib(host_processes(lab, "nodo2", product.programs)))
         if "vip.memory.failover" in series:
-            series["vip.memory.failover"].add(side, proportional_memory(lab, "nodo2", product.failover_programs))
+            series["vip.memory.failover"].add(side, resident_mib(host_processes(lab, "nodo2", product.failover_programs)))
         if "vip.cpu.idle" in series or "vip.wakeups.idle" in series:
             before = spent(lab, "nodo2", product.programs)
             time.sleep(IDLE_SECONDS)
