@@ -30,6 +30,7 @@
 #include "common/sbd/io/config_file.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/doctor/fence_race.hpp"
+#include "resmgr/edit/enable_manage.hpp"
 #include "resmgr/edit/resource_settings.hpp"
 #include "resmgr/explain/fencing_exemptions.hpp"
 #include "resmgr/model/stored_secret.hpp"
@@ -337,7 +338,19 @@ class Setup {
       if (is_kept) print_warning(msg::fencing_change::machine_kept(access.id, access.node));
       return is_kept;
     });
-    return edit_cib([&](const auto& context) { return fencing_plan::revert_devices(context, before_, devices); });
+    return edit_cib([&](const auto& context) { return fencing_plan::revert_devices(context, before_, devices); })
+        .and_then([&] { return disable_disproved_device(devices); });
+  }
+
+  /// A device that has rebooted the wrong machine would report a successful fence for a node that keeps running.
+  Status disable_disproved_device(const fencing_plan::Devices& reverted) {
+    const auto device = std::ranges::find(situation_.existing, unaffected_node_, &fencing_plan::ExistingDevice::node);
+    const auto with_other_machine = fencing_plan::nodes_that_keep_new_machine(situation_.existing, reverted, "");
+    if (device == situation_.existing.end() || with_other_machine.contains(unaffected_node_)) return {};
+    auto disabled = edit_cib(
+        [&](const auto& context) { return edit::disable({context.document, true, context.live}, {device->id}); });
+    if (disabled) print_warning(msg::fencing_change::device_disabled(device->id, unaffected_node_));
+    return disabled;
   }
 
   Status query_all_devices() {
