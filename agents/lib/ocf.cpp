@@ -48,7 +48,15 @@ std::optional<std::string> Call::variable(const std::string& name) const {
   return it->second;
 }
 
-std::optional<std::string> Call::parameter(const std::string& name) const { return variable("OCF_RESKEY_" + name); }
+std::optional<std::string> Call::parameter(const std::string& name) const {
+  // Few parameters are set, so comparing them all costs less than building the name of the variable.
+  constexpr std::string_view prefix = "OCF_RESKEY_";
+  for (const auto& [key, value] : environment_)
+    if (key.size() == prefix.size() + name.size() && key.ends_with(name) && key.starts_with(prefix) && !value.empty())
+      return value;
+  return std::nullopt;
+}
+
 std::optional<std::string> Call::meta(const std::string& name) const { return parameter("CRM_meta_" + name); }
 
 std::string Call::parameter_or(const std::string& name, const std::string& fallback) const {

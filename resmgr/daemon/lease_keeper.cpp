@@ -1,6 +1,8 @@
 // See lease_keeper.hpp.
 #include "resmgr/daemon/lease_keeper.hpp"
 
+#include <poll.h>
+
 #include <algorithm>
 #include <cstddef>
 #include <map>
@@ -104,6 +106,13 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
     if (removed) restorer.note_removals(net::read_address_removals(removed->fd()), loop.now());
   }
 
+  /// Returns false if no address was removed since read_removals(). The kernel reports a removal before its next change.
+  [[nodiscard]] bool may_have_removals() const {
+    if (!removed) return true;
+    pollfd input{removed->fd(), POLLIN, 0};
+    return ::poll(&input, 1, 0) != 0;
+  }
+
   void advance_next_round(Duration delay) {
     if (const auto time = loop.now() + delay; time < next_round) timer.set(next_round = time);
   }
@@ -150,7 +159,7 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
       else
         is_complete = false;
     }
-    if (!renewals.empty() && renew(renewals, start, host)) undo_returns(renewals);
+    if (!renewals.empty() && renew(renewals, start, host) && (!is_complete || may_have_removals())) undo_returns(renewals);
     if (!is_complete || !removed || !stranded.empty() || restorer.is_busy(start)) steady.reset();
   }
 

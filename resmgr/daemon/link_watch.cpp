@@ -24,6 +24,8 @@ constexpr auto link_debounce_time = std::chrono::milliseconds(250);
 /// The interval for polling the networks. Address notifications are not used, because each lease renewal would cause
 /// one. Only the cleanup of failures depends on the networks, so the delay is harmless.
 constexpr auto network_poll_interval = std::chrono::seconds(5);
+/// The interval grows by this much for each address, so that the load does not.
+constexpr auto poll_time_per_address = std::chrono::milliseconds(25);
 
 Result<controller::LinksUp> links_up() {
   const auto links = net::links();
@@ -69,8 +71,9 @@ struct LinkWatch::Impl : std::enable_shared_from_this<LinkWatch::Impl> {
   }
 
   void report_changes() {
-    timer.after(network_poll_interval, [this] { report_changes(); });
     auto up = links_up();
+    const auto addresses = up ? std::ssize(up->networks) : 0;
+    timer.after(network_poll_interval + addresses * poll_time_per_address, [this] { report_changes(); });
     if (!up || reported == *up) return;
     reported = std::move(*up);
     handler(*reported);

@@ -12,6 +12,8 @@ bool is_plain_address(const Operation& op) {
          !op.meta.contains("clone-max") && model::are_batchable(op.parameters);
 }
 
+Instant next_batch_time(Instant now, Duration interval) { return now + interval - now.time_since_epoch() % interval; }
+
 namespace {
 
 /// Returns the operation whose agent and parameters apply. A stop uses those of the start.
@@ -54,10 +56,15 @@ bool Core::finish_unchanged(Resource& resource, Run& run, const ChildDone& done,
   auto& entry = found->second;
   if (entry.cancelled || entry.report || entry.last_rc != model::ocf_ok || entry.last_status != model::OpStatus::done)
     return false;
-  // All monitors with this interval become due at the same time, and so form one batch.
-  const auto interval = found->first.interval;
-  entry.due = turn.now + interval - turn.now.time_since_epoch() % interval;
-  turn.out.ended = RunEnded{std::move(run.job.operation), model::ocf_ok, run.started, {}};
+  entry.due = next_batch_time(turn.now, found->first.interval);
+  const auto& op = run.job.operation;
+  // An address has no process to search for, so nothing reads its parameters.
+  turn.out.ended = RunEnded{
+      {op.resource, op.klass, op.provider, op.type, op.task, op.interval, op.timeout, {}, {}, {}, op.expected_rc, {}},
+      model::ocf_ok,
+      run.started,
+      {}};
+  entry.spare = std::move(run.job);
   return true;
 }
 

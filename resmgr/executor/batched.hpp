@@ -8,4 +8,8 @@ namespace relevo::executor {
 /// Returns whether the operation belongs to an IPaddr2 whose parameters need no process.
 [[nodiscard]] bool is_plain_address(const Operation& op);
 
+/// Returns when a batched monitor is next due. All monitors with this interval get the same time, and so form one
+/// batch.
+[[nodiscard]] Instant next_batch_time(Instant now, Duration interval);
+
 }  // namespace relevo::executor

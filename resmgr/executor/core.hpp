@@ -219,6 +219,7 @@ class Core {
     WallTime last_change;
     bool cancelled = false;            ///< goes when its run has ended
     std::vector<Job> waiting_cancels;  ///< answered then
+    std::optional<Job> spare;          ///< the last batched job, which the next run reuses instead of a copy
   };
   struct Run {
     RunToken token;

@@ -64,7 +64,10 @@ void Core::queue_due_recurring(Resource& resource, Turn& turn) {
       entry.due = turn.now + key.interval;
       continue;
     }
-    resource.queue.push_back(Job{entry.operation, entry.call_id, key, *entry.due});
+    const bool has_spare = entry.spare && entry.spare->call_id == entry.call_id;
+    resource.queue.push_back(has_spare ? std::move(*entry.spare) : Job{entry.operation, entry.call_id, key, {}});
+    resource.queue.back().ready_at = *entry.due;
+    entry.spare.reset();
     entry.due.reset();
   }
 }

@@ -1,5 +1,6 @@
 // The end of a run: its result, what is reported, what is known to be active afterwards.
 #include "common/message/codes/executor.hpp"
+#include "resmgr/executor/batched.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/outcome.hpp"
@@ -89,6 +90,8 @@ void Core::finish_recurring(Resource& resource, const Key& key, OperationResult 
   // A repeat that came during the run has another call id and wants a run of its own.
   const bool repeated = entry.call_id != result.call_id;
   entry.due = repeated ? turn.now : turn.now + key.interval;
+  if (!repeated && result.rc == model::ocf_ok && is_batched(resource, entry.operation))
+    entry.due = next_batch_time(turn.now, key.interval);
   if (!repeated && (changed || entry.report)) {
     entry.report = false;
     result.last_rc_change = entry.last_change;

@@ -46,12 +46,23 @@ TEST_CASE("batches: monitors become due together, and a failure is still reporte
     script.execute(address_operation(resource, "monitor", 10s));
     script.done(0);
   }
-  for (const auto pause : {7s, 3s}) {
-    script.after(pause);
-    CHECK(script.done(0).empty());
-  }
   CHECK(script.after(4s) == "run a monitor | run b monitor");
   CHECK(script.done(7) == "b monitor rc=7 status=0");
+}
+
+TEST_CASE("batches: a repeated monitor uses its newest parameters", "[executor]") {
+  auto script = batching_script();
+  auto monitor = address_operation("a", "monitor", 10s);
+  for (const auto* count : {"1", "2"}) {
+    monitor.parameters["arp_count"] = count;
+    script.execute(monitor);
+    script.done(0);
+    for (int i = 0; i < 2; ++i) {
+      CHECK(script.after(10s) == "run a monitor");
+      CHECK(script.spawned.back().environment.at("OCF_RESKEY_arp_count") == count);
+      CHECK(script.done(0).empty());
+    }
+  }
 }
 
 }  // namespace
