@@ -298,7 +298,12 @@ Duration Leader::patience(const Replica& replica, const Absent& absent) const {
   const bool process = absent.standing == Standing::process_gone || absent.lease;
   // The absent node keeps its resources and leases for the grace period, and needs the usual time after that.
   auto wait = process ? replica.process_grace() : replica.guard_time();
-  if (has_grace(replica, absent)) wait += absent.full_grace ? grace_.total : grace_.after_detection;
+  if (!has_grace(replica, absent)) return std::max(least, wait);
+  // The loss of a process is noticed without the link timeout, and systemd may need the whole period to restart it.
+  const bool is_full = absent.full_grace || absent.standing == Standing::process_gone;
+  const auto grace = is_full ? grace_.total : grace_.after_detection;
+  // A lease is extended by whole seconds.
+  wait += process ? std::chrono::ceil<std::chrono::seconds>(grace) : grace;
   return std::max(least, wait);
 }
 

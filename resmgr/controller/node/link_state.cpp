@@ -66,7 +66,8 @@ std::vector<CleanupRequest> LinkState::take_cleanups(const NodeView& node, Turn&
   const auto& replica = node.replica;
   if (!node.sync.is_synced() || !replica.may_act() || !is_due(turn.now)) return {};
   const auto version = replica.cib().version();
-  if (empty_search_ && empty_search_->first == version && turn.now < empty_search_->second + cleanup_interval) return {};
+  if (empty_search_ && empty_search_->first == version && turn.now < empty_search_->second + cleanup_interval)
+    return {};
   const auto failures = link_failures(replica.cib(), node.uuid(), node.local.failure_reasons());
   empty_search_ = failures.empty() ? std::optional(std::pair(version, turn.now)) : std::nullopt;
   const bool alone = replica.seniority().size() < 2 && node.membership.configured_nodes() > 1;

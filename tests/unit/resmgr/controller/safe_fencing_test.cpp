@@ -140,6 +140,16 @@ TEST_CASE("without fencing, the grace period applies only if a token is set") {
   CHECK((cluster.holders("S3") == "n1" || cluster.holders("S3") == "n2"));
 }
 
+TEST_CASE("a resource manager has the whole of a long grace period to return") {
+  TestCluster cluster(3);
+  for (const std::uint32_t id : {1U, 2U, 3U}) cluster.input(id, FailureGrace{30s, 3s, true});
+  cluster.disconnect(3);
+  cluster.pass(32s);
+  CHECK(cluster.count("reboot") == 0);
+  cluster.pass(2s);
+  CHECK(cluster.count("reboot") == 1);
+}
+
 TEST_CASE("a node that the device reports off is recovered at once") {
   const std::string action = GENERATE("reboot", "off");
   TestCluster cluster(3, {{"stonith-action", action}}, {{"pcmk_delay_base", "20s"}});
