@@ -20,7 +20,8 @@ Call bare(const Call& call) {
   const std::string prefix = "OCF_RESKEY_";
   for (const auto& [name, value] : call.environment()) {
     bool keep = !name.starts_with(prefix);
-    for (const auto* known : {"ip", "nic", "cidr_netmask", "netmask", "network_namespace", "unique_clone_address", model::via_parameter}) {
+    for (const auto* known :
+         {"ip", "nic", "cidr_netmask", "netmask", "network_namespace", "unique_clone_address", model::via_parameter}) {
       keep = keep || name == prefix + known;
     }
     if (keep) kept.emplace(name, value);
@@ -30,13 +31,14 @@ Call bare(const Call& call) {
 
 }  // namespace
 
-Action::Action(const Call& call)
+Action::Action(const Call& call, std::shared_ptr<RaisedLinks> raised_links)
     : task_(call.action() == "start"          ? Task::start
             : call.action() == "stop"         ? Task::stop
             : call.action() == "validate-all" ? Task::validate
             : call.is_probe()                 ? Task::probe
                                               : Task::monitor),
-      settings_(task_ == Task::stop ? read_settings(bare(call)) : read_settings(call)) {}
+      settings_(task_ == Task::stop ? read_settings(bare(call)) : read_settings(call)),
+      raised_links_(std::move(raised_links)) {}
 
 std::optional<Answer> Action::advance(net::Host& host, Announcer& announcer) {
   // This agent cannot have started an address whose parameters it cannot read.
@@ -70,7 +72,8 @@ std::optional<Answer> Action::monitor(net::Host& host, Announcer& announcer) con
   switch (presence->condition) {
     case Condition::absent:
       // The resource manager restores an address that a network manager has removed.
-      if (!is_probe && Clock::now() - stage_start_ < net::restoration_time && net::read_lease(s.state_folder, s.resource))
+      if (!is_probe && Clock::now() - stage_start_ < net::restoration_time &&
+          net::read_lease(s.state_folder, s.resource))
         return std::nullopt;
       return Answer{model::ocf_not_running, msg::agent::address_missing(ip_text(s.ip))};
     case Condition::link_down:
@@ -91,7 +94,8 @@ std::optional<Answer> Action::monitor(net::Host& host, Announcer& announcer) con
 }
 
 Answer Action::validate(net::Host& host) const {
-  if (const auto entered = enter_namespace(*settings_); !entered) return {model::ocf_not_installed, entered.error().reason};
+  if (const auto entered = enter_namespace(*settings_); !entered)
+    return {model::ocf_not_installed, entered.error().reason};
   const auto place = find_place(host, *settings_);
   if (!place) return {model::ocf_not_installed, place.error().reason};
   return check_label(*settings_, place->link.name).value_or(Answer{});

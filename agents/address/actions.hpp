@@ -3,6 +3,8 @@
 
 #include <chrono>
 #include <cstdint>
+#include <map>
+#include <memory>
 #include <optional>
 
 #include "agents/address/settings.hpp"
@@ -23,12 +25,15 @@ class Announcer {
   virtual void cancel(const Settings& settings) = 0;
 };
 
+/// When a start last brought up each interface. The starts of the next batch must wait for its carrier too.
+using RaisedLinks = std::map<int, std::chrono::steady_clock::time_point>;
+
 /// One start, stop, monitor or validation. It never sleeps, so an action that waits does not delay its batch.
 class Action {
  public:
   static constexpr std::chrono::milliseconds poll_interval{10};
 
-  explicit Action(const Call& call);
+  explicit Action(const Call& call, std::shared_ptr<RaisedLinks> raised_links = std::make_shared<RaisedLinks>());
   /// For a stop, removes the lease record. Call it before the Host for advance() reads any list, because the resource
   /// manager can restore the address until then.
   void release_lease() const;
@@ -54,6 +59,7 @@ class Action {
 
   Task task_;
   tl::expected<Settings, Answer> settings_;
+  std::shared_ptr<RaisedLinks> raised_links_;
   Stage stage_ = Stage::first;
   Clock::time_point stage_start_ = Clock::now(), last_extension_ = stage_start_;
   net::InterfaceAddress added_;

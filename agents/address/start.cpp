@@ -19,9 +19,6 @@ using std::chrono::milliseconds;
 constexpr milliseconds carrier_wait{1000};
 constexpr milliseconds dad_wait{10000};  // what the agent's users know: ten looks, a second apart
 
-/// When a start last brought up each interface. The starts of the next batch must wait for its carrier too.
-thread_local std::map<int, std::chrono::steady_clock::time_point> raised_links;
-
 int code_of(const Error& error) {
   return error.kind == ErrorKind::permission ? model::ocf_no_permission : model::ocf_error;
 }
@@ -72,7 +69,7 @@ Result<bool> Action::has_carrier(net::Host& host) const {
   const auto* link = host.find_link(link_.name);
   if (link == nullptr) return fail(msg::net::interface_missing(link_.name));
   const bool is_overdue = Clock::now() - stage_start_ >= carrier_wait;
-  if (!link->lower_up && Clock::now() >= raised_links[link_.index] + carrier_wait)
+  if (!link->lower_up && Clock::now() >= (*raised_links_)[link_.index] + carrier_wait)
     return fail(msg::agent::link_down(link_.name));
   return link->lower_up && (link->operational || is_overdue);
 }
@@ -115,7 +112,7 @@ std::optional<Answer> Action::add(net::Host& host) {
   }
   if (const auto up = link_.up ? Status() : net::set_link_up(link_); !up)
     return Answer{code_of(up.error()), up.error().reason};
-  if (!link_.up) raised_links[link_.index] = Clock::now();
+  if (!link_.up) (*raised_links_)[link_.index] = Clock::now();
   added_ = wanted_address(host, s, *place);
   if (s.ip.family == Address::Family::v4) host.promote_secondaries(link_);
   const auto added = host.add_address(added_, link_.name);

@@ -271,7 +271,8 @@ class Scanner {
       for (const auto& directory : split(path, ':'))
         if (directory.starts_with('/')) places.push_back(directory);
     }
-    for (auto& place : places) place = std::filesystem::path(place + "/" + name).lexically_normal().string();
+    for (auto& place : places)
+      place = std::filesystem::path(place.append("/").append(name)).lexically_normal().string();
     return places;
   }
 

@@ -42,7 +42,8 @@ Instant Assignment::next_deadline() const {
 std::optional<Call> Assignment::begin_call(Instant now, const Conditions& conditions) {
   if (now < next_call_time()) return std::nullopt;
   rechecks_.erase(rechecks_.begin(), rechecks_.upper_bound(now));
-  const bool is_too_soon = conditions.may_have_rival && has_repeated_request_ && last_request_ && now < *last_request_ + rival_interval;
+  const bool is_too_soon =
+      conditions.may_have_rival && has_repeated_request_ && last_request_ && now < *last_request_ + rival_interval;
   if (call_ == Call::assign && (!conditions.is_managed || is_too_soon)) {
     plan(Call::owner, now + slow_poll_interval);
     return std::nullopt;

@@ -15,7 +15,8 @@ namespace relevo::resmgr {
 class AddressAnnouncer {
  public:
   /// `lease_dir` is the directory of IPaddr2's lease records. Resources without a record are ignored.
-  AddressAnnouncer(io::Loop& loop, std::string lease_dir) : lease_dir_(std::move(lease_dir)), first_timer_(loop), repeat_timer_(loop) {}
+  AddressAnnouncer(io::Loop& loop, std::string lease_dir)
+      : lease_dir_(std::move(lease_dir)), first_timer_(loop), repeat_timer_(loop) {}
 
   /// Announces the resource's address now and twice more, because a packet may be lost. `arp_count=0` disables that.
   /// If another node also had the address, a marker file tells the tracker to run its notify scripts again.

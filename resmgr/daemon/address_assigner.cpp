@@ -75,7 +75,6 @@ void AddressAssigner::on_result(const executor::OperationResult& result) {
 void AddressAssigner::observe(const controller::Output& output, const QuorumView* quorum) {
   if (output.secret_keys) secret_keys_ = *output.secret_keys;
   if (output.unmanaged) unmanaged_ = *output.unmanaged;
-  is_complete_ = quorum != nullptr && quorum->total_votes >= quorum->expected_votes;
   has_majority_ = quorum != nullptr && 2 * quorum->total_votes > quorum->expected_votes;
   const bool has_changed = std::exchange(is_allowed_, output.may_renew_leases) != output.may_renew_leases;
   for (const auto& claim : output.claims)
@@ -102,9 +101,7 @@ void AddressAssigner::advance() {
   auto next = Instant::max();
   for (const auto& [deadline, resource] : by_deadline) {
     auto& entry = entries_.at(resource);
-    const bool needs_no_quorum = model::value_in(entry.operation.meta, "requires") == "nothing";
-    const assignment::Conditions conditions{!unmanaged_.contains(resource),
-                                            needs_no_quorum ? !is_complete_ : !has_majority_};
+    const assignment::Conditions conditions{!unmanaged_.contains(resource), !has_majority_};
     if (const auto call = running < max_hooks ? entry.assignment.begin_call(now, conditions) : std::nullopt) {
       ++running;
       begin_call(resource, entry, *call);

@@ -59,7 +59,7 @@ class AddressAssigner {
   Callbacks callbacks_;
   std::map<std::string, Entry> entries_;  ///< by resource
   std::set<std::string> stopping_, unmanaged_, secret_keys_;
-  bool is_allowed_ = false, has_majority_ = true, is_complete_ = true;
+  bool is_allowed_ = false, has_majority_ = true;
   std::uint64_t last_call_ = 0, last_request_ = 0;
   Instant next_publication_{};
   std::map<std::uint64_t, std::shared_ptr<io::Child>> hooks_;  ///< by the number of the call

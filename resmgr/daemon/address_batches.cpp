@@ -8,12 +8,32 @@
 
 #include "agents/address/batch_announcer.hpp"
 #include "resmgr/daemon/agent_process.hpp"
+#include "resmgr/model/batched_address.hpp"
 
 namespace relevo::resmgr {
 
 using agents::ipaddr2::Action;
 
+namespace {
+
 constexpr Duration timeout_tick = 250ms;
+constexpr std::string_view parameter_prefix = "OCF_RESKEY_";
+
+bool is_batchable_default(const model::Environment::value_type& variable) {
+  const auto& [name, value] = variable;
+  return name.starts_with(parameter_prefix) &&
+         model::are_batchable(model::Environment{{name.substr(parameter_prefix.size()), value}});
+}
+
+}  // namespace
+
+bool has_batchable_defaults(const AgentEnvironment& environment) {
+  model::Environment variables;
+  environment.add_to(variables);
+  return std::ranges::all_of(variables, [](const auto& variable) {
+    return !variable.first.starts_with(parameter_prefix) || is_batchable_default(variable);
+  });
+}
 
 struct AddressBatches::Run {
   enum class State : std::uint8_t { queued, begun, killed };
@@ -25,27 +45,27 @@ struct AddressBatches::Run {
   Duration waited{};             ///< the time that counts against the timeout
 };
 
-struct AddressBatches::Announcements {
+struct AddressBatches::ThreadState {
   agents::ipaddr2::BatchAnnouncer announcer;
+  agents::ipaddr2::RaisedLinks raised_links;
 };
 
 struct AddressBatches::Batch {
   std::vector<std::shared_ptr<Run>> runs;
   std::map<std::string, std::string> variables;
+  std::shared_ptr<agents::ipaddr2::RaisedLinks> raised_links;
   std::vector<executor::ChildDone> results;
   Instant next = Instant::max();  ///< when a waiting run or an announcement needs another batch
 
   Action& action_of(Run& run) const {
     if (run.action) return *run.action;
     run.spawn.environment.insert(variables.begin(), variables.end());
-    return run.action.emplace(agents::Call(run.spawn.task, std::move(run.spawn.environment)));
+    return run.action.emplace(agents::Call(run.spawn.task, std::move(run.spawn.environment)), raised_links);
   }
 
   void advance(Run& run, net::Host& host, agents::ipaddr2::Announcer& announcer) {
     executor::ChildDone done;
     done.token = run.spawn.token;
-    // The node can lose quorum while the routes are listed.
-    action_of(run).prepare(host);
     auto state = Run::State::queued;
     run.state.compare_exchange_strong(state, Run::State::begun);
     if (state == Run::State::killed) {
@@ -65,6 +85,8 @@ struct AddressBatches::Batch {
     for (const auto& one : runs)
       if (one->state != Run::State::killed) action_of(*one).release_lease();
     net::Host host;
+    // Listing the routes can take long. The node can lose quorum meanwhile, and an address that waits could expire.
+    for (const auto& one : runs) action_of(*one).prepare(host);
     results.reserve(runs.size());
     std::vector<Run*> last;
     for (const auto& one : runs) {
@@ -86,7 +108,7 @@ AddressBatches::AddressBatches(io::Loop& loop, std::map<std::string, std::string
       variables_(std::move(variables)),
       environment_(environment),
       on_done_(std::move(on_done)),
-      announcements_(std::make_shared<Announcements>()),
+      thread_state_(std::make_shared<ThreadState>()),
       batch_timer_(loop),
       timeout_timer_(loop),
       worker_(loop.context(), io::Worker::AtEnd::leave) {}
@@ -127,12 +149,12 @@ void AddressBatches::schedule(Instant when) {
 void AddressBatches::begin_batch() {
   next_batch_ = Instant::max();
   const auto batch = std::make_shared<Batch>();
+  batch->raised_links = {thread_state_, &thread_state_->raised_links};
   environment_.add_to(batch->variables);
-  std::erase_if(batch->variables, [](const auto& variable) { return !variable.first.starts_with("OCF_RESKEY_"); });
+  std::erase_if(batch->variables, std::not_fn(is_batchable_default));
   batch->variables.insert(variables_.begin(), variables_.end());
   for (const auto& [token, run] : runs_) batch->runs.push_back(run);
-  worker_.add([batch, announcements = announcements_] { batch->run(announcements->announcer); },
-              [this, batch] { end_batch(*batch); });
+  worker_.add([batch, state = thread_state_] { batch->run(state->announcer); }, [this, batch] { end_batch(*batch); });
 }
 
 void AddressBatches::end_batch(Batch& batch) {

@@ -15,6 +15,9 @@ namespace relevo::resmgr {
 
 class AgentEnvironment;
 
+/// Returns false if the environment files set a default for a parameter that only IPaddr2's own process can handle.
+[[nodiscard]] bool has_batchable_defaults(const AgentEnvironment& environment);
+
 /// One batch runs at a time, and the operations that arrive meanwhile form the next one. A stop can therefore never
 /// overtake a start that has timed out. The batches run on a thread, because listing the routes of a router can take
 /// longer than a lease.
@@ -36,7 +39,7 @@ class AddressBatches {
  private:
   struct Run;
   struct Batch;
-  struct Announcements;
+  struct ThreadState;
   void schedule(Instant when);
   void begin_batch();
   void end_batch(Batch& batch);
@@ -48,7 +51,7 @@ class AddressBatches {
   AgentEnvironment& environment_;
   OnDone on_done_;
   std::map<executor::RunToken, std::shared_ptr<Run>> runs_;  ///< those without a result
-  std::shared_ptr<Announcements> announcements_;             ///< only the thread uses it
+  std::shared_ptr<ThreadState> thread_state_;                ///< only the thread uses it
   bool is_running_ = false;
   Instant next_batch_ = Instant::max();
   io::Timer batch_timer_, timeout_timer_;

@@ -82,7 +82,8 @@ AddressRestorer::Outcome AddressRestorer::restore(const std::string& resource, c
   }
   // A manager can also delete the interface or disable IPv6 on it for a moment.
   const auto* link = host.find_link(record.interface_name);
-  if (link == nullptr || has_lost_own_address(entry, link->index, now) || !add(entry, record, host, now)) return Outcome::try_again;
+  if (link == nullptr || has_lost_own_address(entry, link->index, now) || !add(entry, record, host, now))
+    return Outcome::try_again;
   entry.awaits_own_address = false;
   entry.restorations.push_back(now);
   last_restoration_ = now;
@@ -92,8 +93,7 @@ AddressRestorer::Outcome AddressRestorer::restore(const std::string& resource, c
 }
 
 bool AddressRestorer::complete(const std::string& resource, const net::LeaseRecord& record,
-                               const net::InterfaceAddress& address, net::Host& host,
-                               Instant now) {
+                               const net::InterfaceAddress& address, net::Host& host, Instant now) {
   // The first round must already see the host's own address, because it can be gone by the second one.
   auto& entry = entries_[resource];
   entry.address = address;

@@ -36,8 +36,7 @@ class AddressRestorer {
   [[nodiscard]] bool is_busy(Instant now) const;
 
   /// Adds the missing address of the resource, if a network manager has removed it.
-  Outcome restore(const std::string& resource, const net::LeaseRecord& record,
-                  net::Host& host, Instant now);
+  Outcome restore(const std::string& resource, const net::LeaseRecord& record, net::Host& host, Instant now);
   /// Completes a reconfiguration: gives a restored address its routes back, and makes the host's own address the
   /// primary one again. It removes a restored address while the host's own address is missing.
   /// Returns whether it has removed the address or added it again.

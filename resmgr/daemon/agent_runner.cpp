@@ -31,10 +31,11 @@ namespace {
 using executor::ChildDone;
 using executor::RunToken;
 
-executor::CoreOptions core_options(const AgentRunnerOptions& options, const std::string& state_folder) {
+executor::CoreOptions core_options(const AgentRunnerOptions& options, const std::string& state_folder,
+                                   const AgentEnvironment& environment) {
   executor::CoreOptions core{options.node_name, options.node_id, options.environment};
   core.limits = {.runs = descriptor_budget().agents, .starts_per_tick = 8};
-  core.batches_addresses = options.batches_addresses;
+  core.batches_addresses = options.batches_addresses && has_batchable_defaults(environment);
   core.environment["HA_RSCTMP"] = state_folder;
   // The cluster's own tools first: agents call them by name or in HA_SBIN_DIR, and another stack's would find no
   // cluster.
@@ -73,13 +74,13 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
       : loop(l),
         options(std::move(o)),
         state_folder(options.root.prefix + "/run/resource-agents"),
-        core(core_options(options, state_folder)),
+        environment(l, options.root, [this](Note note) { say(std::move(note)); }),
+        core(core_options(options, state_folder, environment)),
         alarm(l,
               [this] {
                 alarm_time.reset();
                 step(executor::Tick{});
               }),
-        environment(l, options.root, [this](Note note) { say(std::move(note)); }),
         loader(l),
         batches(l, {{"HA_RSCTMP", state_folder}, {"RELEVO_LEASE_SECONDS", std::to_string(options.lease.count())}},
                 environment,
@@ -104,11 +105,11 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
   io::Loop& loop;
   AgentRunnerOptions options;
   std::string state_folder;
+  AgentEnvironment environment;
   executor::Core core;
   executor::AgentOutputFilter words;
   io::Alarm alarm;
   std::optional<Instant> alarm_time;
-  AgentEnvironment environment;
   AgentLoader loader;
   AddressBatches batches;
   WaitingRuns waiting;

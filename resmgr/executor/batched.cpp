@@ -17,20 +17,20 @@ Instant next_batch_time(Instant now, Duration interval) { return now + interval 
 namespace {
 
 /// Returns the operation whose agent and parameters apply. A stop uses those of the start.
-const Operation& effective_definition(const std::optional<Operation>& active, const Operation& op) {
-  return active && op.task == "stop" ? *active : op;
+const Operation* effective_definition(const std::optional<Operation>& active, const Operation& op) {
+  return active && op.task == "stop" ? &*active : &op;
 }
 
 }  // namespace
 
 bool Core::is_batched(const Resource& resource, const Operation& op) const {
   return options_.batches_addresses && (is_monitor(op.task) || op.task == "start" || op.task == "stop") &&
-         is_plain_address(effective_definition(resource.active, op));
+         is_plain_address(*effective_definition(resource.active, op));
 }
 
 void Core::start_batched(Resource& resource, Job job, Turn& turn) {
   const auto& op = job.operation;
-  const auto& definition = effective_definition(resource.active, op);
+  const auto& definition = *effective_definition(resource.active, op);
   const RunToken token{next_token_++};
   runs_.emplace_hint(runs_.end(), token, op.resource);
   ++batched_runs_;

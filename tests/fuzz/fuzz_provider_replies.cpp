@@ -17,7 +17,8 @@ class RecordedIo final : public HookIo {
   Result<RawReply> send(const std::string& path, const std::string& body) override {
     const bool may_write = verb_ == Verb::assign || (verb_ == Verb::check && body.ends_with(":0}"));
     if (!path.starts_with("/v") || (!body.empty() && !(may_write && JsonValue(body).is_object()))) std::abort();
-    if (++position_ >= lines_.size() || lines_[position_].size() < 3) return fail(verbatim("no reply"));
+    ++position_;
+    if (position_ >= lines_.size() || lines_[position_].size() < 3) return fail(verbatim("no reply"));
     const auto& line = lines_[position_];
     return RawReply{static_cast<int>(parse_int(line.substr(0, 3)).value_or(200)), line.substr(3)};
   }

@@ -19,9 +19,9 @@
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/priorities.hpp"
 #include "resmgr/edit/vip/quorum_settings.hpp"
+#include "resmgr/model/address_agent.hpp"
 #include "resmgr/model/vip_score.hpp"
 #include "resmgr/rules/attribute_reader.hpp"
-#include "resmgr/model/address_agent.hpp"
 
 namespace relevo::cli::keepalived {
 namespace {

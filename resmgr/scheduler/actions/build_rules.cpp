@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <map>
 
+#include "common/base/text.hpp"
+#include "resmgr/model/address_agent.hpp"
 #include "resmgr/scheduler/actions/actions.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
 #include "resmgr/scheduler/placement/resource_queries.hpp"
-#include "common/base/text.hpp"
-#include "resmgr/model/address_agent.hpp"
 
 namespace relevo::scheduler {
 namespace {

@@ -294,6 +294,10 @@ TEST_CASE("IPaddr2: its metadata has the parameters of the agent it stands in fo
                                     "noprefixroute",
                                     "preferred_lft",
                                     "network_namespace",
+                                    "via",
+                                    "via_endpoint",
+                                    "via_local",
+                                    "via_token",
                                     "check_link_status"};
   CHECK(found == known);
   CHECK(has(xml, "<action name=\"monitor\" timeout=\"20s\" interval=\"10s\" depth=\"0\" />"));

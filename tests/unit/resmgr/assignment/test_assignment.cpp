@@ -14,7 +14,7 @@ struct Provider {
   Instant now{1h};
   Assignment assignment{now, true};
   Conditions conditions{};
-  std::mt19937 random{1};
+  std::mt19937 random{1};  // NOLINT(bugprone-random-generator-seed): the test must be repeatable
   HookResult::Kind assign_result = done, owner_result = done;
   Duration latency = 100ms, move_time = 500ms;
   std::map<Instant, std::string> owners{{Instant(), "other"}};  ///< from that time on
@@ -24,7 +24,7 @@ struct Provider {
 
   void run(Duration time) {
     const auto end = now + time;
-    while (assignment.next_deadline() <= end) {
+    while (now <= end && assignment.next_deadline() <= end) {
       now = std::max(now, assignment.next_deadline());
       if (assignment.take_alert(now)) ++alerts;
       const auto call = assignment.begin_call(now, conditions);

@@ -101,7 +101,7 @@ bool enforce_lease(const std::string& folder, const net::GuardedLease& lease, co
   shortened.valid_lft = static_cast<std::uint32_t>(time_left);
   shortened.preferred_lft = std::min(shortened.preferred_lft, shortened.valid_lft);
   // Setting a lifetime would add an address that a stop has just removed. A stop removes the record first.
-  return found->valid_lft <= shortened.valid_lft || 
+  return found->valid_lft <= shortened.valid_lft ||
          (lock.is_held() && net::read_lease(folder, lease.resource) && host.extend_address(shortened, ""));
 }
 
