@@ -216,7 +216,7 @@ def vmware() -> None:
         changes_nothing(lab, "setup --yes", "may run fence-nodo1, so no other node could fence it")
         lab.sh("nodo1", "relevo", "constraint", "delete", "ban")
         lab.sh("nodo1", "relevo", "stonith", "update", "fence-nodo2", "plug=mail")
-        expect("fence-nodo2 is now disabled" in fencing(lab, "setup --test --yes").stderr
+        expect("fence-nodo2 is now disabled" in fencing(lab, f"{line} --user admin --vm nodo2=mail").stderr
                and "target-role=Stopped" in lab.sh("nodo1", "relevo", "stonith", "config", "fence-nodo2"),
                "an existing device that reboots another machine is disabled")
         lab.sh("nodo1", "sh", "-ec", "relevo stonith update fence-nodo2 plug=nodo2.example.com; relevo stonith enable fence-nodo2 --wait")
