@@ -3,6 +3,7 @@
 
 #include <fcntl.h>
 #include <linux/if.h>
+#include <linux/ip.h>
 #include <net/if_arp.h>
 #include <unistd.h>
 
@@ -63,13 +64,17 @@ char read_switch(const std::string& path) {
 }  // namespace
 
 bool promote_secondaries(const Link& link) {
-  const auto path = switch_of(link, "ipv4", "promote_secondaries");
-  if (read_switch(path) != '0') return true;
-  const int fd = ::open(path.c_str(), O_WRONLY | O_CLOEXEC);
-  if (fd < 0) return false;
-  const auto written = ::write(fd, "1", 1);
-  ::close(fd);
-  return written == 1;
+  if (read_switch(switch_of(link, "ipv4", "promote_secondaries")) == '1') return true;
+  // Three nested attributes, each of which has a header of four bytes.
+  const struct {
+    nlattr family{16, AF_INET}, settings{12, IFLA_INET_CONF}, setting{8, IPV4_DEVCONF_PROMOTE_SECONDARIES};
+    std::uint32_t value = 1;
+  } nested{};
+  Request request(RTM_SETLINK, 0);
+  request.extra<ifinfomsg>()->ifi_index = link.index;
+  request.put(IFLA_AF_SPEC, &nested, sizeof nested);
+  auto netlink = Netlink::open();
+  return netlink && netlink->change(request);
 }
 
 bool routes_ipv6(const Link& link) { return read_switch(switch_of(link, "ipv6", "forwarding")) != '0'; }

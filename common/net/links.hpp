@@ -30,7 +30,7 @@ Result<Link> find_link(std::string_view name);
 /// Errors: permission and others, naming the interface.
 Status set_link_up(const Link& link);
 /// When the first IPv4 address of a network is removed, Linux removes the others of that network with it, unless it is
-/// told to put the next one in its place. Where that cannot be set (a container's /proc) it stays as it is.
+/// told to put the next one in its place. This uses netlink, because /proc/sys is read-only in a container.
 /// Returns whether it is set.
 bool promote_secondaries(const Link& link);
 /// The host passes IPv6 packets on that come in on this interface.

@@ -159,7 +159,7 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
       else
         is_complete = false;
     }
-    if (!renewals.empty() && renew(renewals, start, host) && (!is_complete || may_have_removals())) undo_returns(renewals);
+    if (!renewals.empty() && renew(renewals, start, host) && (!is_complete || may_have_removals())) undo_returns(renewals, all);
     if (!is_complete || !removed || !stranded.empty() || restorer.is_busy(start)) steady.reset();
   }
 
@@ -296,8 +296,10 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
 
   /// An address that went between the look and the renewal (its time was over, somebody removed it by hand) was added
   /// by that. It has another birthday now, and goes again.
-  void undo_returns(const std::vector<Renewal>& renewals) {
+  void undo_returns(const std::vector<Renewal>& renewals, const std::map<std::string, net::LeaseRecord>& all) {
     net::Host after;
+    // The host's own address can have been removed too, and nothing may be restored without it.
+    if (after.addresses()) restorer.begin_round(after, all);
     for (const auto& [resource, record, was] : renewals) {
       const auto* is = net::find_leased(after, record);
       if (is == nullptr || was.created == is->created) continue;
