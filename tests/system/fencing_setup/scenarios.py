@@ -220,6 +220,7 @@ def vmware() -> None:
                and "target-role=Stopped" in lab.sh("nodo1", "relevo", "stonith", "config", "fence-nodo2"),
                "an existing device that reboots another machine is disabled")
         lab.sh("nodo1", "sh", "-ec", "relevo stonith update fence-nodo2 plug=nodo2.example.com; relevo stonith enable fence-nodo2 --wait")
+        succeeds(lab, f"{line} --user admin", "nodo2.example.com was fenced, has rebooted")
         check_result(lab, "device")
         survives(lab, "pause", "nodo2")
 
