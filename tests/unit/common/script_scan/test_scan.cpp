@@ -89,7 +89,7 @@ docker ps -q -f name=keepalived
                   "main:1 query");
 }
 
-TEST_CASE("script scan: comments, log texts and paths are no dependency") {
+TEST_CASE("script scan: mentions of keepalived in comments, log messages and paths are ignored") {
   check_each_line(R"sh(
 exit 1 # systemctl stop keepalived
 echo "nginx is down; systemctl stop keepalived" >> /var/log/keepalived.log
@@ -135,7 +135,7 @@ S=keepalived run-parts /opt/lib
   CHECK(uses_in(". /opt/lib/other\nend", "end ()\n{\n  killall keepalived\n}") == "other:3 stop");
 }
 
-TEST_CASE("script scan: constructs that span lines keep the line numbers") {
+TEST_CASE("script scan: line numbers are correct after multiline constructs") {
   CHECK(uses_in("cat <<-'END' | wall\nkillall keepalived, it's\n\tEND\nsystemctl \\\n stop keepalived") ==
         "main:4 stop");
   CHECK(uses_in("echo 'a\nkillall keepalived'\r\nps ax |\n grep keepalived\r\n") == "main:4 query");
