@@ -1,6 +1,7 @@
 // The cluster as the membership layer shows it to everyone above: configurations and quorum.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -18,6 +19,14 @@ struct Configuration {
   RingId ring;  ///< transitional: the old ring
   std::vector<NodeId> members;
   bool operator==(const Configuration&) const = default;
+};
+
+/// What the resource manager must know about a witness; see docs/internals/witness.md.
+struct WitnessView {
+  NodeId holder{};                 ///< the member that has won a claim, or 0
+  std::uint64_t sync_request = 0;  ///< changes when this node must confirm that it has stored every change
+  UserMessage trouble{};           ///< why this node could not use the witness now
+  bool operator==(const WitnessView&) const = default;
 };
 
 /// Whether this partition may act, and why.
@@ -38,7 +47,8 @@ struct QuorumView {
   bool device_vote = false;           ///< it votes for this partition, and its votes are counted in total_votes
   bool device_pending = false;        ///< not quorate, but would be with its vote, which has not come yet
   /// Not quorate, but with the vote that this node had when its ring broke up it would be, and nobody else gets that vote
-  /// while this is true: what runs may run on, nothing new may start.
+  /// while this is true: what runs may run on, nothing new may start. With a witness, the peer may have won meanwhile,
+  /// but then the doubt does not end in quorum.
   bool in_doubt = false;
   std::uint32_t device_votes = 0;     ///< what its vote weighs
   RingId ring;
@@ -47,6 +57,8 @@ struct QuorumView {
   std::string reason;                ///< one sentence for people, in English
   /// The same sentence as a code with arguments. It is verbatim(reason) if the daemon does not send a known code.
   UserMessage typed_reason{};
+  /// Set if the device is a witness. With both nodes in the ring, `device_vote` then means that either could claim.
+  std::optional<WitnessView> witness{};
 
   /// Sets `typed_reason`, and sets `reason` to its English text.
   void set_reason(UserMessage message) {

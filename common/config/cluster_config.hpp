@@ -76,6 +76,17 @@ struct TotemConfig {
   IpVersion ip_version = IpVersion::system;
 };
 
+/// The store that a witness uses: `device { model: witness  witness { ... } }`.
+struct WitnessConfig {
+  std::string type{};      ///< s3, azure or directory
+  std::string location{};  ///< a URL with the bucket or container, or a path
+  std::string region{};    ///< for s3
+  std::string id{};        ///< new for each `relevo quorum witness add`, so that the state of an earlier one is void
+  bool late_claim = true;
+  Duration check_interval = 300s;
+  bool operator==(const WitnessConfig&) const = default;
+};
+
 /// The arbiter. Source: corosync-qdevice(8), quorum.device in corosync.conf(5); docs/internals/arbiter.md.
 struct DeviceConfig {
   bool configured = false;      ///< `device { model: net ... }`
@@ -86,6 +97,7 @@ struct DeviceConfig {
   std::optional<std::uint32_t> votes;  ///< ffsplit: 1; lms: the sum of the nodes' votes - 1
   Duration timeout = 10s;       ///< without a word from the arbiter for so long, its vote is gone
   Duration sync_timeout = 30s;  ///< the same while a ring forms
+  std::optional<WitnessConfig> witness{};  ///< set instead of the arbiter's options
 };
 
 struct QuorumConfig {

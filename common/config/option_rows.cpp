@@ -159,7 +159,7 @@ void quorum_sections(std::vector<OptionRow>& table) {
   rows.move_to(table);
 
   Rows device("quorum.device");
-  device.choice("model", "net", msg::config::why_only_net_model());
+  device.choice("model", "net|witness", msg::config::why_only_net_model());
   device.number("votes", 0, 65'535);
   device.milliseconds("timeout", 100, longest_ms);
   device.accept("sync_timeout", Kind::milliseconds, msg::config::why_setting_not_needed(), 100, longest_ms);
@@ -177,6 +177,14 @@ void quorum_sections(std::vector<OptionRow>& table) {
   net.accept("keep_active_partition_tie_breaker", Kind::choice, msg::config::why_active_partition_preferred(), 0, 0,
              "enabled|disabled");
   net.move_to(table);
+
+  Rows witness("quorum.device.witness");
+  witness.choice("type", "s3|azure|directory");
+  witness.text("location");
+  witness.word("region id");
+  witness.boolean("late_claim");
+  witness.milliseconds("check_interval", 1000, 3'600'000);
+  witness.move_to(table);
 
   Rows heuristics("quorum.device.heuristics");
   heuristics.choice("mode", "off", msg::config::why_no_heuristics());

@@ -90,6 +90,7 @@ std::span<const std::string_view> known_sections() {
                                                "quorum",
                                                "quorum.device",
                                                "quorum.device.net",
+                                               "quorum.device.witness",
                                                "quorum.device.heuristics",
                                                "logging",
                                                "logging.logger_subsys",

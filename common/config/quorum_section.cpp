@@ -1,9 +1,12 @@
 // The quorum section; see quorum_section.hpp.
 #include "common/config/quorum_section.hpp"
 
+#include <algorithm>
+
 #include "common/base/text.hpp"
 #include "common/config/raw_values.hpp"
 #include "common/message/codes/config.hpp"
+#include "common/message/codes/witness_config.hpp"
 
 namespace relevo::config {
 namespace {
@@ -16,6 +19,50 @@ Status check_tie_breaker(const ClusterConfig& config, const std::string& word, s
   return fail(ErrorKind::invalid, msg::config::invalid_tie_breaker(file, word));
 }
 
+/// Refuses an option of the device that the chosen model would ignore.
+Status check_options_of_model(const ClusterConfig& config, const std::string& model, std::string_view file) {
+  for (const auto& [key, value] : config.raw) {
+    if (!key.starts_with("quorum.device.") || key == "quorum.device.model") continue;
+    if (key.starts_with("quorum.device.witness.") != (model == "witness"))
+      return fail(ErrorKind::invalid, msg::witness_config::option_of_other_device(file, key, model));
+  }
+  return {};
+}
+
+Status check_location(const WitnessConfig& witness, std::string_view file) {
+  const auto& location = witness.location;
+  if (witness.type == "directory")
+    return location.starts_with('/') ? Status{} : fail(ErrorKind::invalid, msg::witness_config::invalid_directory(file));
+  // Every user can read cluster.conf, so the URL must not contain a credential.
+  const bool is_url = location.starts_with("https://") || location.starts_with("http://");
+  if (!is_url || location.find_first_of("@?") != std::string::npos)
+    return fail(ErrorKind::invalid, msg::witness_config::invalid_url(file));
+  return {};
+}
+
+Status fill_witness(ClusterConfig& config, std::string_view file) {
+  auto& witness = config.quorum.device.witness.emplace();
+  const std::string section = "quorum.device.witness.";
+  for (const auto* option : {"type", "location", "id"})
+    if (!has_value(config, section + option))
+      return fail(ErrorKind::invalid, msg::witness_config::option_missing(file, option));
+  witness.type = word_of(config, section + "type");
+  witness.location = word_of(config, section + "location");
+  witness.region = word_of(config, section + "region");
+  witness.id = word_of(config, section + "id");
+  witness.late_claim = flag_of(config, section + "late_claim", true);
+  witness.check_interval =
+      std::chrono::milliseconds(number_of(config, section + "check_interval", to_ms(witness.check_interval)));
+  if (witness.type == "s3" && witness.region.empty())
+    return fail(ErrorKind::invalid, msg::witness_config::option_missing(file, "region"));
+  if (witness.type != "s3" && !witness.region.empty())
+    return fail(ErrorKind::invalid, msg::witness_config::option_of_other_device(file, "region", witness.type));
+  const bool has_one_vote_each = std::ranges::all_of(config.nodes, [](const auto& node) { return node.votes == 1; });
+  if (config.nodes.size() != 2 || !has_one_vote_each || config.quorum.expected_votes > 3)
+    return fail(ErrorKind::invalid, msg::witness_config::needs_two_nodes(file));
+  return check_location(witness, file);
+}
+
 Status fill_device(ClusterConfig& config, std::string_view file) {
   auto& d = config.quorum.device;
   const auto first = config.raw.lower_bound("quorum.device.");
@@ -23,6 +70,9 @@ Status fill_device(ClusterConfig& config, std::string_view file) {
   if (!has_value(config, "quorum.device.model"))
     return fail(ErrorKind::invalid, msg::config::device_model_missing(file));
   d.configured = true;
+  const auto model = word_of(config, "quorum.device.model");
+  if (auto ok = check_options_of_model(config, model, file); !ok) return ok;
+  if (model == "witness") return fill_witness(config, file);
   d.host = word_of(config, "quorum.device.net.host");
   if (d.host.empty()) return fail(ErrorKind::invalid, msg::config::device_host_missing(file));
   d.port = static_cast<std::uint16_t>(number_of(config, "quorum.device.net.port", d.port));

@@ -30,6 +30,9 @@ inline constexpr std::string_view storage_lost_notice = "relevo-storage-lost";
 /// Set by a node whose fence devices have failed to tell whether it still has access to the storage.
 inline constexpr std::string_view storage_unknown_notice = "relevo-storage-unknown";
 
+/// Set while the node could not use the witness. Its value is the cause.
+inline constexpr std::string_view witness_notice = "relevo-witness";
+
 /// Returns whether any node has set that notice.
 [[nodiscard]] bool has_notice(const Document& cib, std::string_view notice);
 

@@ -16,7 +16,7 @@ INCLUDE = re.compile(r'\s*#\s*include\s*"([^"]+)"')
 
 MESSAGES = ["common/message", "common/message/codes"]  # every module may include these; the second is generated
 PURE_COMMON = ["common/base", "common/args", "common/xml", "common/config", "common/config/edit", "common/ipc",
-               "common/sbd", "common/watchdog", "common/health"]
+               "common/sbd", "common/watchdog", "common/health", "common/witness"]
 COMMON = [*PURE_COMMON, "common/io", "common/io/http", "common/io/tls", "common/log", "common/log/structured", "common/net", "common/systemd",
           "common/sbd/io", "common/script_scan", "common/watchdog/io", "common/version"]
 GROUP_TYPES = "membership/groups/types.hpp"  # plain values that the clients of a process group also use
@@ -69,6 +69,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "common/systemd": ["common/base", "common/io"],
     "common/sbd": ["common/base"],
     "common/sbd/io": ["common/base", "common/io", "common/sbd"],
+    "common/witness": ["common/base"],
     "common/watchdog": ["common/base", "common/config"],
     "common/watchdog/io": ["common/base", "common/io", "common/watchdog"],
     "membership/wire": [*PURE_COMMON, GROUP_TYPES],
