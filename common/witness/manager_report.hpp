@@ -8,6 +8,9 @@
 
 namespace relevo::witness {
 
+/// The process group of the resource managers. A report counts only while its sender is a member.
+inline constexpr const char* manager_group = "resmgr";
+
 /// The state of a node's resource manager. It is sent again after each change.
 struct ManagerReport {
   bool is_leaving = false;   ///< the node is shutting down

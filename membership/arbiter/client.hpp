@@ -12,6 +12,7 @@
 #include "common/base/sign_of_life.hpp"
 #include "membership/arbiter/messages.hpp"
 #include "membership/arbiter/proof.hpp"
+#include "membership/quorum/device.hpp"
 
 namespace relevo::arbiter {
 
@@ -38,7 +39,7 @@ struct ClientOutput {
   std::optional<SignOfLife> sign{};  ///< the answer to Client::ask_last_heard()
 };
 
-class Client {
+class Client final : public quorum::Device {
  public:
   explicit Client(ClientOptions options) : options_(std::move(options)) {}
   /// This one goes on where `old` ends, which talked with the same arbiter: its vote stays good for the rest of the lease.
@@ -53,19 +54,19 @@ class Client {
   [[nodiscard]] ClientOutput report(Report report, Instant now);
   /// The node has withdrawn the vote that the arbiter took back: all members of its ring know.
   [[nodiscard]] ClientOutput vote_withdrawn(Instant now);
-  [[nodiscard]] std::optional<Instant> next_deadline() const;
+  [[nodiscard]] std::optional<Instant> next_deadline() const override;
 
   /// The arbiter has proven itself and answers.
-  [[nodiscard]] bool is_alive() const { return state_ == State::up; }
+  [[nodiscard]] bool is_alive() const override { return state_ == State::up; }
   /// It has given its vote for `ring`, has not taken it back, and was heard of in time.
-  [[nodiscard]] bool has_vote(const RingId& ring) const { return good_ && yes_ && yes_->ring == ring; }
+  [[nodiscard]] bool has_vote(const RingId& ring) const override { return good_ && yes_ && yes_->ring == ring; }
   /// Nobody else can have the vote: it was given for this ring, or for the one before and not refused since, and the lease is
   /// not over. The arbiter is told so, and waits for it to end.
-  [[nodiscard]] bool keeps_vote() const { return good_ && (yes_ || carried_); }
+  [[nodiscard]] bool keeps_vote() const override { return good_ && (yes_ || carried_); }
   /// Returns the tenure of the last vote if keeps_vote() is true, and otherwise 0.
-  [[nodiscard]] std::uint64_t tenure() const { return keeps_vote() ? tenure_ : 0; }
+  [[nodiscard]] std::uint64_t tenure() const override { return keeps_vote() ? tenure_ : 0; }
   /// It has refused the vote for `ring`.
-  [[nodiscard]] bool is_refused(const RingId& ring) const { return no_ && no_->ring == ring; }
+  [[nodiscard]] bool is_refused(const RingId& ring) const override { return no_ && no_->ring == ring; }
 
   /// Asks when the arbiter last heard `node`. Does nothing without a connection, or if the arbiter is too old.
   [[nodiscard]] ClientOutput ask_last_heard(NodeId node, Instant now) const;
@@ -73,12 +74,12 @@ class Client {
   /// Sends the next ping early, because the watchdog needs a recent answer.
   [[nodiscard]] ClientOutput ping_now(Instant now);
   /// Returns when the last answered ping was sent.
-  [[nodiscard]] std::optional<Instant> last_answered_ping() const { return answered_; }
+  [[nodiscard]] std::optional<Instant> last_vouch() const override { return answered_; }
   /// Returns the end of the lease. Requires keeps_vote().
-  [[nodiscard]] Instant vote_expires() const { return *good_until_; }
+  [[nodiscard]] Instant vote_expires() const override { return *good_until_; }
   /// Returns a time after which `node` has sent no ping that was answered while it kept the vote. Requires has_vote()
   /// for a ring without that node.
-  [[nodiscard]] Instant silent_since(NodeId node) const;
+  [[nodiscard]] Instant silent_since(NodeId node) const override;
 
  private:
   enum class State { idle, connecting, proving, up };

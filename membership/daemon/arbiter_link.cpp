@@ -39,7 +39,8 @@ ArbiterLink::~ArbiterLink() = default;
 void ArbiterLink::configure(const config::DeviceConfig& device) {
   const auto wanted = fmt::format("{} {} {} {} {}", device.host, device.port, device.algorithm, device.tie_breaker, to_ms(device.timeout));
   device_ = device;
-  if (!device.configured) {
+  device_.configured = device.configured && !device.witness;
+  if (!device_.configured) {
     told_.clear();
     trouble_ = {};
     retry_.cancel();

@@ -38,7 +38,7 @@ Daemon::~Daemon() {
 Result<std::unique_ptr<Daemon>> Daemon::create(io::Loop& loop, Setup setup, stack::Random& random) {
   std::unique_ptr<Daemon> daemon(new Daemon(loop, std::move(setup)));
   const auto& s = daemon->setup_;
-  auto stack = stack::Stack::create({s.self, s.config, s.addresses, s.key, s.config_text}, random);
+  auto stack = stack::Stack::create({s.self, s.config, s.addresses, s.key, s.config_text, daemon->witness_.load()}, random);
   if (!stack) return in_context(stack.error(), s.config_path);
   daemon->stack_ = std::move(*stack);
   if (auto made = io::make_directories(s.root.state_dir(), 0750); !made) return pass(made.error());
@@ -125,11 +125,16 @@ std::optional<Error> Daemon::step(const stack::Input& input) {
   if (misses_.is_news(armed_, now, setup_.config.totem.link_timeout / 3)) misses_.add(*armed_, now, std::chrono::system_clock::now());
   auto output = stack_->step(input, now);
   auto refused = std::move(output.refused);
+  if (const auto done = witness_.perform(output.witness, stack_->witness_store()); !done) {
+    log::write(Level::error, done.error().reason);
+    failed_ = true;
+    loop_.stop();
+  }
   for (auto& packet : output.watchdog_packets) watchdog_packets_.push_back(std::move(packet));
   // A node is lost just when a ring number is written, and a slow disk must not hide that it is still running.
   for (const auto& sign : output.signs) sessions_->deliver(sign, now);
   for (const auto& path : output.silent_paths) neighbors_.resolve({path.local, path.remote});
-  // Only an arbiter uses the answer.
+  // Only a quorum device uses the answer.
   if (!output.silent_paths.empty() && setup_.config.quorum.device.configured) carrier_.start(setup_.addresses.at(setup_.self));
   perform(std::move(output));
   if (started_) store_.expect(stack_->greatest_ring_seq());
@@ -306,6 +311,9 @@ Result<std::string> Daemon::control_now(const std::string& command) {
     return decide(stack::AskToLeave{NodeId(static_cast<std::uint32_t>(*id))});
   }
   if (parts == std::vector<std::string>{"cancel-wait-for-all"}) return decide(stack::CancelWaitForAll{});
+  if (parts == std::vector<std::string>{"witness-check"}) return decide(stack::CheckWitness{});
+  if (parts == std::vector<std::string>{"witness-unblock"}) return decide(stack::UnblockWitness{});
+  if (const auto report = witness::parse_manager_report(command)) return decide(*report);
   if (parts.size() == 1 && (parts[0] == "check-renewal" || parts[0] == "expect-renewal")) {
     if (stack_->tenure(meeting_.number()) == 0) return fail(ErrorKind::unsupported, msg::membership::no_tenure());
     if (parts[0] == "expect-renewal") meeting_.expect_renewal(loop_.now());

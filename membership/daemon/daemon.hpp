@@ -24,6 +24,7 @@
 #include "membership/daemon/ring_store.hpp"
 #include "membership/daemon/sessions.hpp"
 #include "membership/daemon/setup.hpp"
+#include "membership/daemon/witness_link.hpp"
 #include "membership/stack/disk_gate.hpp"
 #include "membership/stack/stack.hpp"
 
@@ -184,6 +185,10 @@ class Daemon {
   std::unique_ptr<Sessions> sessions_;
   NeighborResolver neighbors_;
   ArbiterLink arbiter_;
+  WitnessLink witness_{loop_, setup_.root, [this](const stack::Input& input) {
+                         step(input);
+                         after_steps();
+                       }};
   CarrierCheck carrier_{loop_, [this](bool is_up) {
                           step(stack::Carrier{is_up});
                           after_steps();

@@ -131,6 +131,26 @@ Json quorum_json(const QuorumView& q, bool configured, const ShellFacts& facts) 
 
 std::int64_t milliseconds(Duration d) { return std::chrono::duration_cast<std::chrono::milliseconds>(d).count(); }
 
+Json quorum_json(const stack::Status& status, const config::QuorumConfig& config, const ShellFacts& facts) {
+  auto quorum = quorum_json(status.quorum, config.configured, facts);
+  if (!status.witness || !status.quorum.witness || !config.device.witness) return quorum;
+  const auto& summary = *status.witness;
+  quorum["device_trouble"] = status.quorum.witness->trouble.text();
+  quorum["witness"] = {{"type", config.device.witness->type},
+                       {"location", config.device.witness->location},
+                       {"state", summary.state},
+                       {"holder", status.quorum.witness->holder.value},
+                       {"record", summary.record},
+                       {"trouble", status.quorum.witness->trouble.text()},
+                       {"peer_trouble", summary.peer_trouble},
+                       {"checks", summary.checks},
+                       {"checked_ms_ago", summary.since_check ? Json(milliseconds(*summary.since_check)) : Json()},
+                       {"claim_ms", milliseconds(summary.claim_time)},
+                       {"deadline_ms", milliseconds(summary.deadline)},
+                       {"can_unblock", summary.can_unblock}};
+  return quorum;
+}
+
 const char* name_of(config::Profile profile) {
   switch (profile) {
     case config::Profile::standard: return "default";
@@ -214,7 +234,7 @@ std::string status_report(const stack::Status& status, const config::ClusterConf
                     {"members", member_list(status, config)},
                     {"nodes", node_list(status, config)},
                     {"peers", peer_list(status, config)},
-                    {"quorum", quorum_json(status.quorum, config.quorum.configured, facts)},
+                    {"quorum", quorum_json(status, config.quorum, facts)},
                     {"options", options_json(config)},
                     {"programs", program_list(facts)},
                     {"configuration", configuration_json(status.configuration)},

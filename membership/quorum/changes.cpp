@@ -182,6 +182,8 @@ Status Quorum::check_reconfigure(const Options& fresh) const {
 /// The arbiter that is given up here may give its vote to those who do not know: they must not be enough with it.
 Status Quorum::check_device(const Options& future) const {
   if (!options_.device || (future.device && future.device_id == options_.device_id)) return {};
+  // The claim of the holder stays in the store, so the peer cannot get the vote of a witness.
+  if (view_.witness && view_.witness->holder == self_) return {};
   auto alone = present();
   alone.device = 0;
   if (satisfied(alone)) return {};

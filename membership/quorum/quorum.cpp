@@ -56,7 +56,7 @@ bool Quorum::on_transitional(const Configuration& configuration) {
   view_.device_pending = device_alive_ && vote_will_do;
   view_.in_doubt = device_kept_ && vote_will_do;
   const auto votes = msg::quorum::votes_after_split(sum(left.votes), bases_.expected(), view_.quorum);
-  const auto undecided = view_.in_doubt ? msg::quorum::arbiter_undecided() : UserMessage();
+  const auto undecided = view_.in_doubt ? lack() : UserMessage();
   view_.set_reason(msg::quorum::not_quorate(join_messages({votes, undecided}, "; ")));
   return true;
 }
@@ -143,6 +143,15 @@ bool Quorum::on_device(NodeId from, const RingId& ring, bool vote, std::uint64_t
     device_yes_.erase(from);
   }
   recompute();
+  return view_ != before;
+}
+
+bool Quorum::set_witness(std::optional<WitnessView> witness, UserMessage obstacle) {
+  if (view_.witness == witness && witness_obstacle_ == obstacle) return false;
+  const auto before = view_;
+  view_.witness = std::move(witness);
+  witness_obstacle_ = std::move(obstacle);
+  if (complete_) view_.set_reason(reason());
   return view_ != before;
 }
 

@@ -87,6 +87,9 @@ class Quorum {
   /// can have its vote, because this node had it for the last ring and it is still good (Client::keeps_vote): that says
   /// whether a node without quorum is in doubt. True when the view changed.
   bool set_device_state(bool alive, bool refused, bool kept = false);
+  /// Sets what the view shows of a witness. `obstacle` says why a lone node lacks its vote. Returns whether the view
+  /// has changed.
+  bool set_witness(std::optional<WitnessView> witness, UserMessage obstacle);
   /// What the arbiter has said to `node` about this ring.
   [[nodiscard]] bool device_said_yes_to(NodeId node) const { return device_yes_.count(node) != 0; }
 
@@ -117,6 +120,7 @@ class Quorum {
   std::set<NodeId> left_;        ///< said that they leave, and were not seen since
   std::set<NodeId> device_yes_;  ///< members to whom the arbiter gave its vote for this ring
   bool device_alive_ = false, device_refused_ = false, device_kept_ = false;
+  UserMessage witness_obstacle_;
   bool complete_ = false;  ///< a ring is installed and complete, and not breaking up
   std::uint64_t proposed_ = 0;  ///< epoch of what is on its way on this ring; 0 = nothing
   bool shrink_due_ = false;

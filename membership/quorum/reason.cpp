@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "common/message/codes/quorum.hpp"
+#include "common/message/codes/witness.hpp"
 #include "membership/quorum/quorum.hpp"
 
 namespace relevo::quorum {
@@ -13,8 +14,9 @@ UserMessage Quorum::reason() const {
   }
   if (view_.quorate && bases_.is_two_node())
     return msg::quorum::quorate(msg::quorum::votes_two_node(view_.total_votes, view_.expected_votes));
+  const auto with_device = view_.witness ? msg::witness::votes : msg::quorum::votes_with_arbiter;
   const auto votes = view_.device_vote
-                         ? msg::quorum::votes_with_arbiter(view_.total_votes, view_.expected_votes, view_.quorum)
+                         ? with_device(view_.total_votes, view_.expected_votes, view_.quorum)
                          : msg::quorum::votes(view_.total_votes, view_.expected_votes, view_.quorum);
   if (!view_.quorate) return msg::quorum::not_quorate(join_messages({votes, lack()}, "; "));
   if (view_.total_votes >= view_.quorum) return msg::quorum::quorate(votes);
@@ -23,6 +25,7 @@ UserMessage Quorum::reason() const {
 
 /// What could still make it quorate, where the numbers alone do not say it.
 UserMessage Quorum::lack() const {
+  if (view_.witness && !view_.device_vote) return witness_obstacle_;
   if (view_.in_doubt) return msg::quorum::arbiter_undecided();
   if (view_.device_pending) return msg::quorum::arbiter_pending();
   const auto verdict = judge(bases_, present());

@@ -1,3 +1,3 @@
 relevo_library(membership_stack PURE DEPS relevo_common_base relevo_common_config relevo_membership_links
   relevo_membership_totem relevo_membership_groups relevo_membership_quorum relevo_membership_reload relevo_membership_keys
-  relevo_membership_arbiter)
+  relevo_membership_arbiter relevo_membership_witness)

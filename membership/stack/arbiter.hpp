@@ -23,7 +23,7 @@ struct ArbiterFrame {
 struct ArbiterLost {
   UserMessage why;
 };
-/// Sends a ping to the arbiter now.
+/// Asks the quorum device for a vouch now.
 struct PingArbiter {};
 
 /// In order: connect, send on what is connected, end it.

@@ -31,7 +31,8 @@ Result<std::unique_ptr<Stack>> Stack::create(Options options, Random& random) {
       .configured_totem = options.config.totem,
       .configured_links = link_options(options),
   });
-  impl->configure_arbiter(options.config);
+  impl->configure_device(options.config);
+  impl->witness_files = std::move(options.witness_files);
   return std::make_unique<Stack>(std::move(impl));
 }
 

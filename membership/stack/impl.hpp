@@ -12,6 +12,7 @@
 #include "membership/reload/agreement.hpp"
 #include "membership/stack/stack.hpp"
 #include "membership/totem/ring.hpp"
+#include "membership/witness/client.hpp"
 
 namespace relevo::stack {
 
@@ -48,7 +49,11 @@ struct Stack::Impl {
   std::map<NodeId, std::uint32_t> configured_votes{};
   std::uint64_t configured_version = 0;
   std::optional<arbiter::Client> arbiter{};
-  std::uint64_t arbiter_id = 0;  ///< which one that client talks with: after a reload not yet the new one
+  std::optional<witness::Client> witness{};  ///< never together with `arbiter`
+  WitnessFiles witness_files{};              ///< until the start
+  witness::ManagerReport manager_report{};
+  std::pair<NodeId, std::string> other_node{};  ///< its ID and name, if there are two nodes
+  std::uint64_t client_id = 0;  ///< the device of that client. After a reload, it is not yet the new arbiter
   RingId vote_told_ring{};  ///< the ring to which the arbiter's word was told last, and that word
   bool vote_told = false;
   config::TotemConfig configured_totem{};
@@ -122,8 +127,22 @@ struct Stack::Impl {
   void on(const ArbiterLost& input, Instant now);
   void on(const Carrier& input, Instant) { lacks_carrier = !input.is_up; }
   void take(arbiter::ClientOutput output);
-  void configure_arbiter(const config::ClusterConfig& config);
   void drive_arbiter(Instant now);
+  // witness.cpp
+  void on(const witness::Answer& input, Instant now);
+  void on(const witness::ManagerReport& input, Instant) { manager_report = input; }
+  void on(const WitnessSaved& input, Instant now);
+  void on(const CheckWitness& input, Instant now);
+  void on(const UnblockWitness& input, Instant now);
+  void configure_witness(Instant now);
+  [[nodiscard]] witness::Situation witness_situation() const;
+  [[nodiscard]] bool drive_witness(Instant now);
+  [[nodiscard]] bool on_witness_control(NodeId from, BytesView payload);
+  // device.cpp
+  [[nodiscard]] const quorum::Device* device_client() const;
+  [[nodiscard]] bool is_ring_complete() const;
+  void configure_device(const config::ClusterConfig& config);
+  void drive_device(Instant now);
   [[nodiscard]] bool on_device_control(NodeId from, BytesView payload);
   // watchdog.cpp
   void on(const PingArbiter& input, Instant now);
@@ -180,6 +199,6 @@ struct Stack::Impl {
 [[nodiscard]] Output turned_away(const Input& input);
 
 /// What the members tell each other beside the clients' messages, in the total order.
-enum class ControlKind : std::uint8_t { expected_votes = 1, cancel_wait_for_all = 2, quorum_proposal = 3, device = 4, leave_node = 16, reload = 32, keys = 48 };
+enum class ControlKind : std::uint8_t { expected_votes = 1, cancel_wait_for_all = 2, quorum_proposal = 3, device = 4, witness = 5, leave_node = 16, reload = 32, keys = 48 };
 
 }  // namespace relevo::stack

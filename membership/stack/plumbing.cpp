@@ -114,6 +114,7 @@ void Stack::Impl::on_controlled(const groups::Controlled& controlled) {
   if (on_keys_control(controlled.from, controlled.payload)) return;
   if (on_leave_node(controlled.from, controlled.payload)) return;
   if (on_device_control(controlled.from, controlled.payload)) return;
+  if (on_witness_control(controlled.from, controlled.payload)) return;
   if (on_quorum_control(controlled.from, controlled.payload)) return;
   leave_as_too_old(controlled.from);
 }

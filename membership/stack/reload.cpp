@@ -162,12 +162,13 @@ void Stack::Impl::drive_reload(Instant now) {
   if (!to_apply) return;
   const auto settings = std::exchange(to_apply, nullptr);
   const Options options{self, settings->config, settings->addresses, {}, {}};
-  configure_arbiter(settings->config);
+  configure_device(settings->config);
   // Told from outside, the members of this ring may count by different rules, and none grants quorum before the next sync.
   const bool alone = told_outside == agreement.in_force();
   configured_totem = settings->config.totem;
   configured_links = link_options(options);
   apply_timers(alone, now);
+  configure_witness(now);
   learn_nodes();
 }
 

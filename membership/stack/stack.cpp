@@ -26,6 +26,7 @@ Output Stack::step(const Input& input, Instant now) {
   const bool starting = std::holds_alternative<Start>(input);
   const bool in_order = starting ? impl.phase == Impl::Phase::created : impl.phase == Impl::Phase::running;
   if (!in_order) return impl.phase == Impl::Phase::left ? turned_away(input) : Output{};
+  if (impl.witness) impl.witness->on_pause(now - impl.step_time, now);
   impl.step_time = now;
   const bool routine = std::holds_alternative<Datagram>(input) || std::holds_alternative<Tick>(input);
   if (!routine) impl.stirred = true;
@@ -45,14 +46,14 @@ void Stack::Impl::drive(Instant now) {
   drive_timers(now);
   drive_quorum(now);
   drive_standing(now);
-  drive_arbiter(now);
+  drive_device(now);
   drive_keys(now);
   driven_until = ask_deadline_above();
 }
 
 std::optional<Instant> Stack::Impl::ask_deadline_above() const {
   return earliest({quorum.next_deadline(), agreement.next_deadline(), keys.next_deadline(), sync_held_until,
-                   arbiter ? arbiter->next_deadline() : std::nullopt});
+                   device_client() != nullptr ? device_client()->next_deadline() : std::nullopt});
 }
 
 std::optional<Instant> Stack::Impl::deadline_above() const { return stirred ? ask_deadline_above() : driven_until; }
@@ -76,6 +77,8 @@ void Stack::Impl::on(const Start& input, Instant now) {
     return;
   }
   phase = Phase::running;
+  configure_witness(now);
+  if (witness) quorum.set_witness(witness->view(), witness->obstacle());
   take(std::move(started));
   take(links.start(now), now);
 }
@@ -122,6 +125,7 @@ Status Stack::Impl::status() const {
   if (phase == Phase::left) leave_out(s);
   s.configuration = agreement.view();
   s.keys = keys.status();
+  if (witness) s.witness = witness->summary(step_time);
   for (const auto& peer : links.peers()) {
     PeerStatus p{peer.node, peer.up, peer.incarnation, link_status(peer)};
     s.peers.push_back(std::move(p));

@@ -28,6 +28,7 @@
 #include "membership/stack/arbiter.hpp"
 #include "membership/stack/keys.hpp"
 #include "membership/stack/reload.hpp"
+#include "membership/stack/witness.hpp"
 
 namespace relevo::watchdog {
 struct Membership;
@@ -143,7 +144,8 @@ using Input = std::variant<Start, RingNumbersReserved, Datagram, Unreachable, Ho
                            ClientGone, ClientJoin, ClientLeave, ClientMulticast, SetExpectedVotes, CancelWaitForAll,
                            Leave, Tick, AskToLeave, Propose, ProposalChecked, TakenOver, HostsMoved, RotateKey,
                            RetireKey, KeyringStored, ArbiterToken, ArbiterConnected, ArbiterFrame, ArbiterLost, PingArbiter,
-                           PortClosed, WatchNodes, Carrier>;
+                           PortClosed, WatchNodes, Carrier, witness::Answer, witness::ManagerReport, WitnessSaved, CheckWitness,
+                           UnblockWitness>;
 
 // ---- outputs ------------------------------------------------------------------------------------------------
 
@@ -188,6 +190,8 @@ struct Output {
   std::vector<SignOfLife> signs{};
   /// The paths whose next hop may have to be resolved again. They do not wait for the disk.
   std::vector<links::SilentPath> silent_paths{};
+  /// The files and requests of the witness. They come before all else, and do not wait for the disk.
+  witness::Output witness{};
 };
 
 // ---- status -------------------------------------------------------------------------------------------------
@@ -232,6 +236,7 @@ struct Status {
   keys::Status keys;
   reload::View configuration;                     ///< what is in force, and what is about to change it
   std::map<std::string, std::uint64_t> counters;  ///< e.g. `seal.bad_tag`, `links.heartbeats_sent`
+  std::optional<witness::Summary> witness{};
 };
 
 // ---- the core -----------------------------------------------------------------------------------------------
@@ -243,6 +248,7 @@ struct Options {
   std::map<NodeId, std::vector<Address>> addresses;
   seal::Keyring key;  ///< a raw key converts
   std::string config_text{};  ///< the file that `config` was read from: what members with an older one are given
+  WitnessFiles witness_files{};
 };
 
 /// One node's membership layer.
@@ -271,6 +277,8 @@ class Stack {
   [[nodiscard]] std::optional<std::string> broken_invariant() const;
   /// All groups: their members with the process id of each.
   [[nodiscard]] const std::map<std::string, std::map<groups::Member, std::uint32_t>>& groups() const;
+  /// Returns the store that the requests of the last step are for.
+  [[nodiscard]] const std::optional<config::WitnessConfig>& witness_store() const;
   /// Returns the membership as an input for the watchdog core.
   [[nodiscard]] watchdog::Membership watchdog_membership() const;
   /// Returns the frames for a packet of the watchdog core. There are none if the peer is down.

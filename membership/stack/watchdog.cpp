@@ -1,4 +1,4 @@
-// What the stack provides to watchdog fencing: the membership, the arbiter's answers, and packets outside the ring.
+// What the stack provides to watchdog fencing: the membership, the device's vouches, and packets outside the ring.
 #include "membership/stack/impl.hpp"
 #include "membership/watchdog/types.hpp"
 
@@ -18,6 +18,7 @@ bool Stack::Impl::on_watchdog_packet(NodeId from, BytesView body) {
 
 void Stack::Impl::on(const PingArbiter&, Instant now) {
   if (arbiter) take(arbiter->ping_now(now));
+  if (witness) witness->request_vouch(now);
 }
 
 std::vector<Send> Stack::seal_watchdog_packet(NodeId to, BytesView packet) {
@@ -35,11 +36,12 @@ watchdog::Membership Stack::watchdog_membership() const {
   view.ring = impl.regular->ring;
   view.members = {impl.regular->members.begin(), impl.regular->members.end()};
   view.quorate = impl.quorum.view().quorate && impl.quorum.view().ring == view.ring && !impl.breaking_up;
-  if (!impl.arbiter || !impl.arbiter->keeps_vote()) return view;
-  view.arbiter = {impl.arbiter_id, impl.arbiter->last_answered_ping(), {}, impl.arbiter->vote_expires()};
-  if (!impl.arbiter->has_vote(view.ring)) return view;
+  const auto* client = impl.device_client();
+  if (client == nullptr || !client->keeps_vote()) return view;
+  view.arbiter = {impl.client_id, client->last_vouch(), {}, client->vote_expires()};
+  if (!client->has_vote(view.ring)) return view;
   for (const auto& [node, votes] : view.votes)
-    if (!view.members.contains(node)) view.arbiter.silent_since[node] = impl.arbiter->silent_since(node);
+    if (!view.members.contains(node)) view.arbiter.silent_since[node] = client->silent_since(node);
   return view;
 }
 

@@ -42,6 +42,7 @@
 #include "resmgr/controller/proofs/watchdog_guard.hpp"
 #include "resmgr/controller/node/watchdog_publisher.hpp"
 #include "resmgr/controller/node/watchers.hpp"
+#include "resmgr/controller/node/witness_reporter.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/controller/sync/disks.hpp"
 #include "resmgr/controller/sync/packets.hpp"
@@ -210,6 +211,7 @@ struct Controller::Impl {
   Synchronizer sync{settings.hello_timeout, settings.unsynced_limit};
   Replica replica;
   LoneTenure lone_tenure;
+  WitnessReporter witness_reporter;
   DivergenceCheck divergence;
   Disks disks;
   DiskHealth disk_health;

@@ -33,6 +33,7 @@ void Controller::Impl::settle(Turn& turn) {
   update_local_state(turn);
   watchdog_guard.publish(watchdog_daemon, node_view(), own_attributes, turn.now);
   unmanaged.publish(node_view(), own_attributes);
+  WitnessReporter::publish(node_view(), own_attributes);
   storage_access.advance(node_view(), job_context(), instance, own_attributes, turn);
   if (!shutdown.is_finished()) membership.join_when_ready(local.is_quiet(), turn);
   watch_round(turn);
@@ -59,6 +60,7 @@ void Controller::Impl::settle(Turn& turn) {
   turn.out.change_number = disks.change_number();
   save_restart_state(turn);
   watchdog_guard.report(watchdog_daemon, shutdown.has_begun(), node_view(), own_attributes, turn);
+  witness_reporter.report({shutdown.has_begun(), commands.has_changes()}, disks, node_view(), turn);
   watchers.push_changes(node_view(), turn);
   turn.out.cut_off_rule = cut_off.take_changed_rule(node_view());
   turn.out.may_renew_leases =
@@ -152,7 +154,8 @@ void Controller::Impl::advance_shutdown(Turn& turn) {
       .has_arrivals = arrivals.has_any(),
       .awaits_withdrawal = watchdog_guard.awaits_withdrawal(watchdog_daemon, node_view()),
       .is_waiting_dc = is_dc() && cut_off.waits_for_others(node_view(), turn.now),
-      .awaits_lost_node = awaits_lost_node(turn.now)};
+      .awaits_lost_node = awaits_lost_node(turn.now),
+      .awaits_witness = witness_reporter.awaits_open_record(node_view())};
   shutdown.advance(conditions, node_view(), stopper, local, turn);
 }
 

@@ -14,6 +14,7 @@
 #include "common/base/sign_of_life.hpp"
 #include "common/base/view.hpp"
 #include "common/watchdog/state.hpp"
+#include "common/witness/manager_report.hpp"
 #include "membership/groups/types.hpp"
 #include "resmgr/cib/apply.hpp"
 #include "resmgr/cib/attributes/private.hpp"
@@ -26,7 +27,7 @@
 namespace relevo::controller {
 
 /// The closed process group that all resource managers of a cluster join.
-inline constexpr const char* group_name = "resmgr";
+inline constexpr const char* group_name = witness::manager_group;
 
 /// A local client's connection, numbered by the shell and never reused.
 using ConnectionId = StrongId<struct ConnectionIdTag, std::uint64_t>;
@@ -363,6 +364,7 @@ struct Output {
   bool leave = false;  ///< leave it
   bool ping = false;   ///< ask the membership daemon for a sign of life
   bool cancel_wait_for_all = false;  ///< ask the membership daemon for quorum without the peer
+  std::optional<witness::ManagerReport> witness_report;  ///< for the membership daemon
   /// A state: the nodes whose signs of life are wanted. The watch must begin before the multicasts are sent.
   std::vector<NodeId> watched_nodes;
   std::vector<WatchdogCommand> watchdog_commands;

@@ -147,6 +147,7 @@ void Daemon::perform_requests(const controller::Output& output) {
   membership_->watch_nodes(output.watched_nodes);
   // The request fails only if the peer has joined meanwhile, which has ended the wait too.
   if (output.cancel_wait_for_all) membership_->control("cancel-wait-for-all", [](const Status&) {});
+  if (output.witness_report) membership_->control(witness::to_command(*output.witness_report), [](const Status&) {});
 }
 
 void Daemon::report_carrier() {

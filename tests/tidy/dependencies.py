@@ -18,10 +18,10 @@ MESSAGES = ["common/message", "common/message/codes"]  # every module may includ
 PURE_COMMON = ["common/base", "common/args", "common/xml", "common/config", "common/config/edit", "common/ipc",
                "common/sbd", "common/watchdog", "common/health", "common/witness"]
 COMMON = [*PURE_COMMON, "common/io", "common/io/http", "common/io/tls", "common/log", "common/log/structured", "common/net", "common/systemd",
-          "common/sbd/io", "common/script_scan", "common/watchdog/io", "common/version"]
+          "common/sbd/io", "common/script_scan", "common/watchdog/io", "common/witness/client", "common/version"]
 GROUP_TYPES = "membership/groups/types.hpp"  # plain values that the clients of a process group also use
 MEMBERSHIP_CORES = [f"membership/{name}" for name in
-                    ("wire", "seal", "links", "totem", "groups", "quorum", "keys", "reload", "arbiter", "watchdog")]
+                    ("wire", "seal", "links", "totem", "groups", "quorum", "keys", "reload", "arbiter", "watchdog", "witness")]
 MODEL = [*PURE_COMMON, "resmgr/model", "resmgr/rules", "resmgr/cib", "resmgr/history", "resmgr/secrets"]
 PLAN = "resmgr/scheduler/plan.hpp"
 SCHEDULER_INTERFACE = [PLAN, "resmgr/scheduler/plan_lookup.hpp", "resmgr/scheduler/scheduler.hpp"]
@@ -80,7 +80,8 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "membership/quorum": PURE_COMMON,
     "membership/keys": [*PURE_COMMON, "membership/seal"],
     "membership/reload": PURE_COMMON,
-    "membership/arbiter": PURE_COMMON,
+    "membership/arbiter": [*PURE_COMMON, "membership/quorum/device.hpp"],
+    "membership/witness": [*PURE_COMMON, "membership/quorum/device.hpp"],
     "membership/watchdog": [*PURE_COMMON, "membership/quorum"],
     "membership/watchdog/host": [*COMMON, "membership/watchdog"],
     "membership/stack": [*PURE_COMMON, *MEMBERSHIP_CORES],

@@ -184,7 +184,8 @@ void CommandQueue::refuse_impossible_changes(const NodeView& node, Turn& turn) {
   if (!replica.quorum().quorate) {
     // Every member would refuse the change when it is ordered. During the grace period the change waits instead,
     // because an agent whose write fails would report a failure.
-    if (!replica.takes_only_attributes() && !node.grace.is_running(turn.now))
+    const bool awaits_witness = replica.quorum().witness && replica.quorum().in_doubt;
+    if (!replica.takes_only_attributes() && !node.grace.is_running(turn.now) && !awaits_witness)
       turn.reply(pending_.refuse_changes(no_quorum_error(replica)));
   } else if (replica.may_act() && replica.misses_memory()) {
     // The quorum depends on a node with a new disk. An absent node may have changes that would replace this one.
@@ -259,6 +260,9 @@ void CommandQueue::acknowledge_stored(const Disks& disks, const NodeView& node, 
   auto writers = replica.seniority();
   std::erase_if(writers, [&](const auto& m) { return replica.disk_trouble(m.node).has_value(); });
   if (!replica.is_enough(writers)) {
+    // The node whose disk works is about to claim the vote of the witness.
+    const auto& quorum = replica.quorum();
+    if (quorum.witness && quorum.witness->holder == NodeId{} && quorum.device_alive && !writers.empty()) return;
     const auto why = msg::controller::change_not_stored(join_messages(cib::notices(replica.cib()), "; "));
     return turn.reply(pending_.answer_applied({why, ErrorKind::timeout}));
   }

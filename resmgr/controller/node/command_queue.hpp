@@ -65,6 +65,8 @@ class CommandQueue {
   void resend_all() { pending_.resend_all(); }
   /// Returns when the next command expires.
   [[nodiscard]] std::optional<Instant> next_deadline() const { return pending_.next_deadline(); }
+  /// Returns whether a change that needs votes has not been answered yet.
+  [[nodiscard]] bool has_changes() const { return pending_.has_changes(); }
 
   // ---- replying
 

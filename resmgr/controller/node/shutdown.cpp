@@ -19,6 +19,8 @@ namespace {
 constexpr int max_stop_attempts = 3;
 /// The withdrawal of a watchdog promise takes one round trip and one disk write, unless too few nodes are online.
 constexpr auto withdrawal_time = std::chrono::seconds(3);
+/// A cycle of the witness takes five requests and two disk writes.
+constexpr auto witness_time = std::chrono::seconds(10);
 /// The DC evaluates date rules by its own clock, which may be behind that of this node.
 constexpr auto replan_time = std::chrono::seconds(5);
 
@@ -88,6 +90,8 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
     is_drained = turn.now >= *drained_at_ + withdrawal_time;
     if (is_drained) turn.say(Level::warning, msg::event::withdrawal_timed_out());
   }
+  // A peer that has only just returned could not continue alone yet.
+  if (is_drained && conditions.awaits_witness) is_drained = turn.now >= *drained_at_ + witness_time;
   RELEVO_ASSERT(!is_drained || history.actives_without_entries().empty(),
                 "rule P8: the node leaves with an active resource that its history does not show");
   // A resource counts as active here until its migration has ended, even after a successful stop. A node that gave up

@@ -21,7 +21,11 @@ std::uint32_t Partition::votes_of_nodes() const {
 
 bool Partition::is_enough(const std::vector<groups::Member>& members) const {
   if (!quorum.quorate || members.empty()) return false;
-  const auto votes = votes_of(members) + (quorum.device_vote ? quorum.device_votes : 0);
+  // The vote of a witness counts only for its holder, whose claim keeps the other node from continuing alone.
+  const bool has_device = quorum.witness
+                              ? std::ranges::count(members, quorum.witness->holder, &groups::Member::node) > 0
+                              : quorum.device_vote;
+  const auto votes = votes_of(members) + (has_device ? quorum.device_votes : 0);
   // The half that wins a tie has quorum with fewer votes than the number says, and then needs all of them.
   return votes >= std::min(quorum.quorum, quorum.total_votes);
 }

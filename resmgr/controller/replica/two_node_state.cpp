@@ -65,6 +65,12 @@ bool TwoNodeState::track_arbiter_vote(const ReplicaView& state) {
   if (!partition.is_in_sync || !partition.is_established || !partition.has_quorum_report()) return false;
   if (partition.quorum.members.size() > 1 && nodes.members().size() > 1) currency_ = Currency::shared;
   if (!is_alone_with_arbiter(state)) return false;
+  // A witness gives its vote only to a node that has every acknowledged change, unless that node has lost its CIB.
+  const auto self = partition.quorum.members.front();
+  if (partition.quorum.witness && partition.quorum.witness->holder == self && nodes.is_proven(self)) {
+    currency_ = Currency::newest;
+    unseen_peer_.reset();
+  }
   // If the lineage equals the number of this single-node ring, this node raised it before its process restarted.
   if (currency_ == Currency::shared || cib.lineage() == partition.ring.ring.seq) currency_ = Currency::newest;
   // The peer may still store attributes on its own, and its version must not outrank this one.
@@ -84,13 +90,14 @@ void TwoNodeState::track_unseen_peer(const ReplicaView& state) {
   }
   // Without quorum no change is accepted anyway. A decision now would use up `left_behind_in_` too early.
   if (has_other_member || !partition.quorum.quorate || !partition.has_quorum_report() || unseen_peer_) return;
-  // Without fencing, both halves of a split accept changes by design.
-  if (!cib.is_fencing_enabled()) return;
+  // Without fencing, both halves of a split accept changes by design, unless there is a witness.
+  const bool has_witness = partition.quorum.witness.has_value();
+  if (!cib.is_fencing_enabled() && !has_witness) return;
   // A peer in the ring may be about to join the sync, and then it is no longer unseen.
   if (!partition.is_alone() && !(partition.is_in_sync && partition.is_established)) return;
   for (const auto& [node, name] : nodes.names())
     if (!nodes.is_member(node) && may_have_missed_changes_of(state, node) &&
-        may_have_fence_device(state, nodes.members().front().node))
+        (has_witness || may_have_fence_device(state, nodes.members().front().node)))
       unseen_peer_ = node;
   left_behind_in_.reset();
 }

@@ -35,6 +35,10 @@ std::vector<const PendingCommands::Pending*> PendingCommands::waiting_changes() 
   return changes;
 }
 
+bool PendingCommands::has_changes() const {
+  return std::ranges::any_of(pending_, [](const Pending& pending) { return is_change(pending.command) && pending.needs_votes; });
+}
+
 void PendingCommands::hold_if(const std::function<bool(const cib::Change&)>& needs_all_rights) {
   // A change with an ID is not held, because it would block every later command.
   for (auto& pending : pending_)

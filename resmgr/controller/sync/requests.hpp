@@ -75,6 +75,8 @@ class PendingCommands {
   [[nodiscard]] bool has_attribute_write(ConnectionId connection) const;
   [[nodiscard]] std::optional<Instant> next_deadline() const;
   [[nodiscard]] bool is_empty() const { return pending_.empty(); }
+  /// Returns whether a change that needs votes is pending, whether or not it has been sent.
+  [[nodiscard]] bool has_changes() const;
 
  private:
   /// Removes those that `which` names and answers them.

@@ -1,0 +1,67 @@
+// The hold is in the run directory, with the boot ID, because that directory can outlast a reboot with --root.
+#include "membership/daemon/witness_link.hpp"
+
+#include <unistd.h>
+
+#include <cerrno>
+#include <memory>
+#include <utility>
+
+#include "common/io/boot_id.hpp"
+#include "common/io/file.hpp"
+#include "common/log/log.hpp"
+#include "common/message/codes/witness.hpp"
+
+namespace relevo::membership {
+
+WitnessLink::WitnessLink(io::Loop& loop, const io::Root& root, std::function<void(const stack::Input&)> step)
+    : loop_(loop),
+      state_path_(root.state_dir() + "/witness"),
+      hold_path_(root.run_dir() + "/witness-vote"),
+      step_(std::move(step)),
+      client_(loop, root, [this](const witness::Answer& answer) { step_(answer); }) {}
+
+stack::WitnessFiles WitnessLink::load() const {
+  constexpr std::size_t longest_file = 4096;
+  stack::WitnessFiles files;
+  const auto state = io::read_file(state_path_, longest_file);
+  if (state) files.saved = witness::decode_saved(as_bytes(*state));
+  if (!files.saved && (state || state.error().kind != ErrorKind::not_found))
+    log::write(Level::warning, msg::witness::state_unreadable(state_path_));
+  const auto hold = io::read_file(hold_path_, longest_file).value_or("");
+  const auto boot = io::boot_id() + '\n';
+  if (hold.starts_with(boot)) files.hold = witness::decode_hold(as_bytes(hold).subspan(boot.size()));
+  return files;
+}
+
+Status WitnessLink::perform(const witness::Output& output, const std::optional<config::WitnessConfig>& store) {
+  if (output.hold)
+    if (auto replaced = replace_hold(*output.hold); !replaced) return replaced;
+  if (output.save) save(*output.save);
+  for (const auto& request : output.requests)
+    if (store) client_.send({*store}, request);
+  return {};
+}
+
+Status WitnessLink::replace_hold(const std::optional<witness::Hold>& hold) {
+  if (hold) {
+    const auto content = io::boot_id() + '\n' + std::string(as_text(encode(*hold)));
+    const auto written = io::write_file_durably(hold_path_, content, 0600);
+    if (written) return {};
+    // Without the file, the next process only has to claim again.
+    log::write(Level::warning, written.error().reason);
+  }
+  if (::unlink(hold_path_.c_str()) == 0 || errno == ENOENT) return {};
+  return fail(msg::witness::hold_not_deleted(hold_path_));
+}
+
+void WitnessLink::save(const witness::Saved& saved) {
+  const auto written = std::make_shared<Status>();
+  loop_.offload([written, path = state_path_,
+                 bytes = encode(saved)] { *written = io::write_file_durably(path, as_text(bytes), 0600); },
+                [this, written, id = saved.device_id] {
+                  step_(stack::WitnessSaved{id, *written ? UserMessage() : written->error().reason});
+                });
+}
+
+}  // namespace relevo::membership

@@ -1,0 +1,36 @@
+// The daemon's side of the witness: the two state files, and the connection to `relevo-witness`.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "common/io/loop.hpp"
+#include "common/io/root.hpp"
+#include "common/witness/client/store_client.hpp"
+#include "membership/stack/stack.hpp"
+
+namespace relevo::membership {
+
+/// Performs the output of the witness client. It never waits for the store or for the state directory.
+class WitnessLink {
+ public:
+  /// `step` passes an input to the stack. It is called on a later turn of the loop.
+  WitnessLink(io::Loop& loop, const io::Root& root, std::function<void(const stack::Input&)> step);
+
+  /// Reads what an earlier process has left. It blocks, so it is called only at the start.
+  [[nodiscard]] stack::WitnessFiles load() const;
+  /// Errors: a hold that has ended cannot be deleted, so the peer must not learn of its end.
+  Status perform(const witness::Output& output, const std::optional<config::WitnessConfig>& store);
+
+ private:
+  Status replace_hold(const std::optional<witness::Hold>& hold);
+  void save(const witness::Saved& saved);
+
+  io::Loop& loop_;
+  std::string state_path_, hold_path_;
+  std::function<void(const stack::Input&)> step_;
+  witness::StoreClient client_;
+};
+
+}  // namespace relevo::membership

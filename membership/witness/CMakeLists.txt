@@ -1,0 +1,1 @@
+relevo_library(membership_witness PURE DEPS relevo_common_base relevo_common_witness)

@@ -1,0 +1,40 @@
+// The check goes from the claim down to the oldest record. If the peer's stored record came back first, the peer
+// could claim after it and pass its read-back.
+#include "membership/witness/repair.hpp"
+
+#include <utility>
+
+namespace relevo::witness {
+
+Repair::Repair(std::vector<Record> chain) : unchecked_(std::move(chain)), self_(unchecked_.back().author) {}
+
+Request Repair::request() const {
+  const auto& record = unchecked_.back();
+  if (step_ == Step::create) return create_request(record);
+  return read_request(step_ == Step::read_successor ? record.at.next() : record.at);
+}
+
+std::optional<Repair::Outcome> Repair::on_answer(const Answer& answer) {
+  if (answer.kind == Answer::Kind::failed) return Outcome::failed;
+  const auto expected = unchecked_.back();
+  if (step_ == Step::read_successor) {
+    const auto next = record_in(answer, expected.at.next());
+    if (next && next->kind == Record::Kind::forced && next->author != self_) return Outcome::lost;
+    step_ = Step::read;
+  } else if (step_ == Step::create) {
+    has_repaired_ = true;
+    step_ = Step::read_result;
+  } else if (step_ == Step::read && answer.kind == Answer::Kind::missing) {
+    step_ = Step::create;
+  } else if (const auto found = record_in(answer, expected.at); found != expected) {
+    // An unreadable record stops the peer's claim too. The error page of a proxy must not stop the services.
+    return found && found->is_claim_against(self_) ? Outcome::lost : Outcome::damaged;
+  } else {
+    unchecked_.pop_back();
+    step_ = Step::read;
+  }
+  if (!unchecked_.empty()) return std::nullopt;
+  return has_repaired_ ? Outcome::repaired : Outcome::intact;
+}
+
+}  // namespace relevo::witness
