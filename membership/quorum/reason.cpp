@@ -19,6 +19,7 @@ UserMessage Quorum::reason() const {
                          ? with_device(view_.total_votes, view_.expected_votes, view_.quorum)
                          : msg::quorum::votes(view_.total_votes, view_.expected_votes, view_.quorum);
   if (!view_.quorate) return msg::quorum::not_quorate(join_messages({votes, lack()}, "; "));
+  if (witness_obstacle_.is(msg::witness::held_by)) return msg::quorum::quorate(join_messages({votes, witness_obstacle_}, "; "));
   if (view_.total_votes >= view_.quorum) return msg::quorum::quorate(votes);
   return msg::quorum::quorate(join_messages({votes, msg::quorum::has_tie_breaker()}, "; "));
 }

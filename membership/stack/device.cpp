@@ -19,6 +19,7 @@ void Stack::Impl::configure_device(const config::ClusterConfig& config) {
   configured_nodes.clear();
   for (const auto& node : config.nodes) {
     configured_nodes.insert(node.id);
+    if (node.id == self) own_name = node.name;
     if (node.id != self) other_node = {node.id, node.name};
   }
   configured_votes = quorum::options_from(config).votes;

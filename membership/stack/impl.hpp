@@ -52,6 +52,7 @@ struct Stack::Impl {
   std::optional<witness::Client> witness{};  ///< never together with `arbiter`
   WitnessFiles witness_files{};              ///< until the start
   witness::ManagerReport manager_report{};
+  std::string own_name{};
   std::pair<NodeId, std::string> other_node{};  ///< its ID and name, if there are two nodes
   std::uint64_t client_id = 0;  ///< the device of that client. After a reload, it is not yet the new arbiter
   RingId vote_told_ring{};  ///< the ring to which the arbiter's word was told last, and that word

@@ -201,6 +201,8 @@ WitnessView Client::view() const {
 
 UserMessage Client::obstacle() const {
   const auto& peer = local_.settings.peer_name;
+  if (local_.situation.has_peer && view().holder != NodeId{})
+    return msg::witness::held_by(local_.holds ? local_.settings.name : peer);
   if (keeps_vote()) return msg::witness::undecided();
   if (local_.saved.chain.empty()) return msg::witness::no_record(peer);
   if (is_stale()) return msg::witness::peer_has_claimed(peer);

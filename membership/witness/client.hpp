@@ -57,7 +57,8 @@ class Client final : public quorum::Device {
   [[nodiscard]] std::optional<Instant> next_deadline() const override;
 
   [[nodiscard]] WitnessView view() const;
-  /// Returns why this node lacks the vote when it is alone, and what the administrator can do.
+  /// Returns why this node lacks the vote when it is alone, and what the administrator can do. With both nodes in
+  /// the ring, it names the holder if there is one.
   [[nodiscard]] UserMessage obstacle() const;
   [[nodiscard]] Summary summary(Instant now) const;
 

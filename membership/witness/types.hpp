@@ -22,6 +22,7 @@ struct Settings {
   Duration check_interval = 300s;
   Duration grace = 3s;              ///< FailureGrace::after_detection
   Duration detection_skew = 400ms;  ///< how much later than this node the peer may detect a split
+  std::string name{};
 };
 
 /// The membership, as this node sees it.
