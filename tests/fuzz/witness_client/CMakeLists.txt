@@ -1,0 +1,1 @@
+relevo_fuzz(witness_record SOURCES fuzz_witness_record.cpp DEPS relevo_membership_witness)

@@ -1,0 +1,1 @@
+relevo_test(unit_witness_client SOURCES test_client.cpp DEPS relevo_membership_witness)

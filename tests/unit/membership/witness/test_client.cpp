@@ -1,0 +1,184 @@
+// The rules of docs/internals/witness.md, one situation at a time.
+#include <catch2/catch.hpp>
+
+#include "common/message/codes/witness.hpp"
+#include "tests/unit/membership/witness/pair.hpp"
+
+namespace relevo::witness::test {
+
+TEST_CASE_METHOD(Pair, "The node with more resources wins a split, and releases the vote after it") {
+  REQUIRE(a.state() == "ready");
+  b.manager.active_resources = 1;
+  run(100ms);
+  split();
+  run(100ms);
+  CHECK(b.has_vote());
+  run(1min);
+  CHECK_FALSE(a.client->keeps_vote());
+  CHECK(a.client->obstacle() == msg::witness::peer_has_claimed("b"));
+  join();
+  run(1s);
+  CHECK(b.state() == "ready");
+  CHECK_FALSE(b.options.hold);
+  power_off(b);
+  run(700ms);
+  CHECK(a.has_vote());
+}
+
+TEST_CASE("Without fencing, the winner of the witness waits until the peer's doubt has ended") {
+  Pair pair(false);
+  pair.b.reaches_store = false;
+  pair.split();
+  pair.run(900ms);
+  CHECK(pair.b.client->keeps_vote());
+  CHECK_FALSE(pair.b.client->last_vouch());
+  pair.run(400ms);
+  CHECK_FALSE(pair.b.client->keeps_vote());
+  CHECK_FALSE(pair.a.has_vote());
+  pair.run(200ms);
+  CHECK(pair.a.has_vote());
+}
+
+TEST_CASE_METHOD(Pair, "A claim wins although its answer is lost and the disk is stalled") {
+  a.has_stalled_disk = true;
+  a.alter = [](const Request& request, Answer& answer) {
+    if (request.kind == Request::Kind::create && answer.kind == Answer::Kind::done) answer.id = 0;
+  };
+  power_off(b);
+  run(600ms);
+  CHECK(a.has_vote());
+}
+
+TEST_CASE_METHOD(Pair, "A hold survives an outage of the store and a restart, and a reboot needs a late claim") {
+  power_off(b);
+  run(1s);
+  a.reaches_store = false;
+  start(a);
+  run(10min);
+  CHECK(a.has_vote());
+  CHECK(a.client->view().trouble.text() == "connection refused");
+  power_off(a);
+  start(a);
+  a.reaches_store = true;
+  run(29s);
+  CHECK_FALSE(a.client->keeps_vote());
+  run(2s);
+  CHECK(a.has_vote());
+}
+
+TEST_CASE_METHOD(Pair, "The holder keeps the vote until the CIBs are in sync and both nodes reach the store") {
+  split();
+  run(1s);
+  (GENERATE(true, false) ? b.can_sync : b.reaches_store) = false;
+  join();
+  run(1min);
+  CHECK(b.client->view().holder == NodeId{1});
+  b.can_sync = b.reaches_store = true;
+  run(11s);
+  CHECK(b.state() == "ready");
+}
+
+TEST_CASE_METHOD(Pair, "A node that has seen the peer's claim stays stale after a rollback, until it is unblocked") {
+  const auto backup = objects;
+  split();
+  run(1s);
+  power_off(a);
+  objects = backup;
+  start(b);
+  run(1min);
+  CHECK(b.state() == "stale");
+  REQUIRE(b.client->unblock(now));
+  run(1s);
+  start(a);
+  run(1min);
+  CHECK(b.has_vote());
+  CHECK_FALSE(a.client->keeps_vote());
+  join();
+  run(2s);
+  CHECK(a.state() == "ready");
+}
+
+TEST_CASE_METHOD(Pair, "The holder repairs a rollback before the peer's late claim") {
+  const auto backup = GENERATE(true, false) ? objects : Objects{};
+  power_off(b);
+  run(1s);
+  objects = backup;
+  start(b);
+  run(1min);
+  CHECK(a.has_vote());
+  CHECK(b.state() == "stale");
+}
+
+TEST_CASE_METHOD(Pair, "The error page of a proxy does not end a hold") {
+  split();
+  run(1s);
+  a.alter =
+      b.alter = [](const Request& request, Answer& answer) { answer = {request.id, Answer::Kind::done, "<html>"}; };
+  join();
+  run(1min);
+  CHECK(a.state() == "holding");
+}
+
+TEST_CASE_METHOD(Pair, "No node wins in an emptied store, and the nodes begin a new log when they meet") {
+  objects.clear();
+  split();
+  run(1min);
+  CHECK(a.state() == "damaged");
+  CHECK_FALSE(b.client->keeps_vote());
+  join();
+  run(1s);
+  CHECK(a.state() == "ready");
+  CHECK(objects.size() == 2);
+}
+
+TEST_CASE_METHOD(Pair, "A store that ignores the condition suspends claims within one cycle") {
+  a.ignores_condition = true;
+  run(5min);
+  CHECK(a.state() == "suspended");
+  CHECK_FALSE(a.client->keeps_vote());
+  CHECK_FALSE(b.has_vote());
+  a.ignores_condition = false;
+  run(11s);
+  CHECK(a.state() == "ready");
+}
+
+TEST_CASE_METHOD(Pair, "A node claims within the ring if its peer cannot store a change") {
+  b.can_sync = false;
+  a.manager.needs_vote = true;
+  run(1s);
+  CHECK(a.client->view().holder == NodeId{1});
+  power_off(a);
+  run(1min);
+  CHECK(b.state() == "stale");
+}
+
+TEST_CASE_METHOD(Pair, "Either node can start alone after both have shut down") {
+  a.manager.is_leaving = b.manager.is_leaving = true;
+  run(100ms);
+  power_off(b);
+  run(1min);
+  power_off(a);
+  b.manager.is_leaving = false;
+  b.options.settings.late_claim = GENERATE(true, false);
+  start(b);
+  run(31s);
+  CHECK(b.has_vote() == b.options.settings.late_claim);
+}
+
+TEST_CASE_METHOD(Pair, "The log keeps 288 records, and a node with an old disk cannot claim") {
+  const auto backup = b.options.saved;
+  for (int cycle = 0; cycle < 300; ++cycle) {
+    requests = 0;
+    a.client->check(now);
+    run(300ms);
+  }
+  CHECK(objects.size() == 288);
+  CHECK(requests == 10);
+  power_off(a);
+  b.options.saved = backup;
+  start(b);
+  run(1min);
+  CHECK(b.state() == "damaged");
+}
+
+}  // namespace relevo::witness::test
