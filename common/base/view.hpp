@@ -26,6 +26,7 @@ struct WitnessView {
   NodeId holder{};                 ///< the member that has won a claim, or 0
   std::uint64_t sync_request = 0;  ///< changes when this node must confirm that it has stored every change
   UserMessage trouble{};           ///< why this node could not use the witness now
+  bool was_unblocked = false;      ///< an administrator has given up the peer's changes, and no sync has followed
   bool operator==(const WitnessView&) const = default;
 };
 

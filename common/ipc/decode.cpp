@@ -154,7 +154,7 @@ Result<QuorumView> decode_typed_quorum_view(BytesView in, const QuorumReason& ty
   v.reason = r.text();
   v.typed_reason = decode_message(typed.encoded, v.reason);
   // Only a cluster with a witness sends these fields.
-  if (r.left() > 0 && r.u8() == 1) v.witness = WitnessView{NodeId{r.u32()}, r.u64(), verbatim(r.text())};
+  if (r.left() > 0 && r.u8() == 1) v.witness = WitnessView{NodeId{r.u32()}, r.u64(), verbatim(r.text()), r.boolean()};
   return finished(r, std::move(v), "quorum view");
 }
 

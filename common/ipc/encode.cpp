@@ -109,6 +109,7 @@ Bytes encode(const QuorumView& v) {
     w.u32(v.witness->holder.value);
     w.u64(v.witness->sync_request);
     w.text(v.witness->trouble.text());
+    w.boolean(v.witness->was_unblocked);
   }
   return w.take();
 }

@@ -253,6 +253,7 @@ void Daemon::stop(const UserMessage& why) {
   stopping_ = true;
   // After a stop, an administrator may start the other node alone. Only an arbiter would notice that.
   if (!setup_.config.quorum.device.configured) meeting_.on_stop(loop_.now());
+  if (!meeting_.is_renewing(loop_.now())) witness_.on_stop();
   alarm_.clear();
   if (watchdog_) watchdog_->stop();
   sessions_->close();

@@ -38,7 +38,7 @@ void MeetingFile::on_configuration(const Configuration& configuration) {
 void MeetingFile::expect_renewal(Instant now) { renewal_ends_ = now + longest_renewal; }
 
 void MeetingFile::on_stop(Instant now) {
-  if (!renewal_ends_ || now > *renewal_ends_) remove();
+  if (!is_renewing(now)) remove();
 }
 
 void MeetingFile::remove() {

@@ -20,6 +20,8 @@ class MeetingFile {
   void on_configuration(const Configuration& configuration);
   /// Announces that the next stop is part of a renewal, which keeps the number.
   void expect_renewal(Instant now);
+  /// Returns whether a stop would be part of a renewal.
+  [[nodiscard]] bool is_renewing(Instant now) const { return renewal_ends_ && now <= *renewal_ends_; }
   /// Deletes the number, unless a renewal was announced.
   void on_stop(Instant now);
   /// Returns the number, or 0 while another node is in the ring.

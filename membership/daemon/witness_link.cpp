@@ -13,6 +13,12 @@
 #include "common/message/codes/witness.hpp"
 
 namespace relevo::membership {
+namespace {
+
+/// A hold expires while no daemon runs, because an administrator may unblock the peer of a stopped node.
+constexpr Duration lifetime_after_request = 90s, lifetime_after_stop = 10s;
+
+}  // namespace
 
 WitnessLink::WitnessLink(io::Loop& loop, const io::Root& root, std::function<void(const stack::Input&)> step)
     : loop_(loop),
@@ -21,7 +27,7 @@ WitnessLink::WitnessLink(io::Loop& loop, const io::Root& root, std::function<voi
       step_(std::move(step)),
       client_(loop, root, [this](const witness::Answer& answer) { step_(answer); }) {}
 
-stack::WitnessFiles WitnessLink::load() const {
+stack::WitnessFiles WitnessLink::load() {
   constexpr std::size_t longest_file = 4096;
   stack::WitnessFiles files;
   const auto state = io::read_file(state_path_, longest_file);
@@ -29,24 +35,34 @@ stack::WitnessFiles WitnessLink::load() const {
   if (!files.saved && (state || state.error().kind != ErrorKind::not_found))
     log::write(Level::warning, msg::witness::state_unreadable(state_path_));
   const auto hold = io::read_file(hold_path_, longest_file).value_or("");
-  const auto boot = io::boot_id() + '\n';
-  if (hold.starts_with(boot)) files.hold = witness::decode_hold(as_bytes(hold).subspan(boot.size()));
+  Reader in(as_bytes(hold));
+  if (in.text() == io::boot_id() && loop_.now() < Instant(Duration(in.i64())))
+    files.hold = hold_ = witness::decode_hold(in.bytes());
   return files;
 }
 
 Status WitnessLink::perform(const witness::Output& output, const std::optional<config::WitnessConfig>& store) {
-  if (output.hold)
-    if (auto replaced = replace_hold(*output.hold); !replaced) return replaced;
+  if (output.hold) hold_ = *output.hold;
+  // A holder sends a request at least every 20 s, whether or not the store answers.
+  if (output.hold || (hold_ && !output.requests.empty()))
+    if (auto written = write_hold(lifetime_after_request); !written) return written;
   if (output.save) save(*output.save);
   for (const auto& request : output.requests)
     if (store) client_.send({*store}, request);
   return {};
 }
 
-Status WitnessLink::replace_hold(const std::optional<witness::Hold>& hold) {
-  if (hold) {
-    const auto content = io::boot_id() + '\n' + std::string(as_text(encode(*hold)));
-    const auto written = io::write_file_durably(hold_path_, content, 0600);
+void WitnessLink::on_stop() {
+  if (hold_) (void)write_hold(lifetime_after_stop);
+}
+
+Status WitnessLink::write_hold(Duration lifetime) {
+  if (hold_) {
+    Writer out;
+    out.text(io::boot_id());
+    out.i64((loop_.now() + lifetime).time_since_epoch().count());
+    out.bytes(encode(*hold_));
+    const auto written = io::write_file_durably(hold_path_, as_text(out.view()), 0600);
     if (written) return {};
     // Without the file, the next process only has to claim again.
     log::write(Level::warning, written.error().reason);

@@ -19,17 +19,20 @@ class WitnessLink {
   WitnessLink(io::Loop& loop, const io::Root& root, std::function<void(const stack::Input&)> step);
 
   /// Reads what an earlier process has left. It blocks, so it is called only at the start.
-  [[nodiscard]] stack::WitnessFiles load() const;
+  [[nodiscard]] stack::WitnessFiles load();
   /// Errors: a hold that has ended cannot be deleted, so the peer must not learn of its end.
   Status perform(const witness::Output& output, const std::optional<config::WitnessConfig>& store);
+  /// Lets the hold expire, unless the daemon is started again at once.
+  void on_stop();
 
  private:
-  Status replace_hold(const std::optional<witness::Hold>& hold);
+  Status write_hold(Duration lifetime);
   void save(const witness::Saved& saved);
 
   io::Loop& loop_;
   std::string state_path_, hold_path_;
   std::function<void(const stack::Input&)> step_;
+  std::optional<witness::Hold> hold_;
   witness::StoreClient client_;
 };
 

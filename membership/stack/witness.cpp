@@ -29,15 +29,18 @@ void Stack::Impl::on(const UnblockWitness&, Instant now) {
 /// Creates, updates or removes the client, after the start and after each change of the configuration.
 void Stack::Impl::configure_witness(Instant now) {
   const auto id = quorum::device_id(device);
-  if (witness && id != client_id) {
-    // The same witness could come back with an old cluster.conf, and the nodes may have run alone by then.
-    witness.reset();
+  auto files = std::exchange(witness_files, {});
+  const auto previous = witness ? client_id : files.saved.value_or(witness::Saved{}).device_id;
+  // The previous witness could come back with an old cluster.conf, and the nodes may have run alone by then.
+  if (previous != 0 && previous != id) {
     out.witness.hold.emplace();
     out.witness.save.emplace();
+  }
+  if (witness && id != client_id) {
+    witness.reset();
     const bool has_changed = quorum.set_witness(std::nullopt, {});
     if (quorum.set_device_state(false, false, false) || has_changed) tell_all(quorum.view());
   }
-  auto files = std::exchange(witness_files, {});
   if (!device.witness) return;
   // The peer's links give up within their patience, and this node's have waited for a part of it.
   const witness::Settings settings{
@@ -68,7 +71,8 @@ witness::Situation Stack::Impl::witness_situation() const {
           .has_manager = managers != groups.members().end() && std::ranges::any_of(managers->second, is_local),
           .waits_for_all = view.waiting_for_all,
           .lacks_carrier = lacks_carrier,
-          .detects_late = waits_for_grace};
+          .detects_late = waits_for_grace,
+          .has_forced_quorum = is_ring_complete() && view.quorate && view.members.size() == 1 && view.quorum == 1};
 }
 
 /// Returns whether the quorum view has changed.

@@ -7,23 +7,33 @@
 
 namespace relevo::witness {
 
-Claim::Claim(Mode mode, NodeId self, const Record& stored, std::uint64_t nonce)
-    : mode_(mode), self_(self), nonce_(nonce), records_{stored}, next_(stored.at.next()) {
-  // After a rollback, a claim that rule 4 then refuses would still take the place of the holder's claim.
-  if (mode == Mode::prompt || mode == Mode::forced) begin_next_position();
+Claim::Claim(Mode mode, NodeId self, const Record& stored, std::uint64_t nonce, std::optional<Position> unblock)
+    : mode_(mode),
+      self_(self),
+      nonce_(nonce),
+      records_{stored},
+      next_(stored.at.next()),
+      unblock_(unblock.value_or(Position{})) {
+  if (!unblock) begin_log();
 }
 
-Record Claim::own_record() const {
-  return {next_, mode_ == Mode::forced ? Record::Kind::forced : Record::Kind::claim, self_, nonce_};
+/// After a rollback, a claim that rule 4 then refuses would still take the place of the holder's claim. A node that has
+/// the time therefore reads its stored record first.
+void Claim::begin_log() {
+  step_ = Step::read_stored;
+  if (mode_ == Mode::prompt) begin_next_position();
 }
+
+Record Claim::own_record() const { return {next_, Record::Kind::claim, self_, nonce_}; }
 
 /// Rule 3. The peer may claim again after its own claim, without this node's consent.
-bool Claim::may_create() const { return mode_ == Mode::forced || !records_.back().is_claim_against(self_); }
+bool Claim::may_create() const { return !records_.back().is_claim_against(self_); }
 
 void Claim::begin_next_position() { step_ = mode_ == Mode::prompt && may_create() ? Step::create : Step::read_next; }
 
 Request Claim::request() const {
   if (step_ == Step::create) return create_request(own_record());
+  if (step_ == Step::read_unblock) return read_request(unblock_);
   if (step_ == Step::read_stored) return read_request(records_.front().at);
   return read_request(step_ == Step::read_back ? records_[unverified_ - 1].at : next_);
 }
@@ -40,6 +50,7 @@ std::optional<Claim::Outcome> Claim::on_answer(const Answer& answer) {
     error_ = answer.error;
     return Outcome::failed;
   }
+  if (step_ == Step::read_unblock) return on_unblock(answer);
   if (step_ == Step::read_next || step_ == Step::read_result)
     return answer.kind == Answer::Kind::missing ? on_free_position() : on_record(record_in(answer, next_));
   const auto& expected = step_ == Step::read_stored ? records_.front() : records_[--unverified_];
@@ -47,6 +58,17 @@ std::optional<Claim::Outcome> Claim::on_answer(const Answer& answer) {
   if (step_ == Step::read_back) return unverified_ == 0 ? std::optional(Outcome::won) : std::nullopt;
   begin_next_position();
   return std::nullopt;
+}
+
+/// Rule 8. An unblock of this node that has failed may have left its record.
+std::optional<Claim::Outcome> Claim::on_unblock(const Answer& answer) {
+  if (answer.kind == Answer::Kind::missing) {
+    begin_log();
+    return std::nullopt;
+  }
+  const auto record = record_in(answer, std::exchange(unblock_, unblock_.next()));
+  if (!record) return Outcome::damaged;
+  return record->author == self_ ? std::nullopt : std::optional(Outcome::stale);
 }
 
 std::optional<Claim::Outcome> Claim::on_free_position() {
@@ -59,15 +81,13 @@ std::optional<Claim::Outcome> Claim::on_free_position() {
 
 std::optional<Claim::Outcome> Claim::on_record(const std::optional<Record>& record) {
   if (record == own_record()) return mode_ == Mode::watch ? Outcome::possible : on_created();
-  if (mode_ != Mode::forced) {
-    // It may be the peer's claim. It may also be a file that is still being written, so a later pass reads it again.
-    if (!record) return Outcome::damaged;
-    // Rule 3. An open record follows only a record that both nodes have stored. A second one therefore shows that
-    // this node's disk is from a backup.
-    if (record->is_claim_against(self_) || (record->is_open() && std::exchange(has_passed_open_, true)))
-      return Outcome::stale;
-  }
-  if (record) records_.push_back(*record);
+  // It may be the peer's claim. It may also be a file that is still being written, so a later pass reads it again.
+  if (!record) return Outcome::damaged;
+  // Rule 3. An open record follows only a record that both nodes have stored. A second one therefore shows that
+  // this node's disk is from a backup.
+  if (record->is_claim_against(self_) || (record->is_open() && std::exchange(has_passed_open_, true)))
+    return Outcome::stale;
+  records_.push_back(*record);
   next_ = next_.next();
   begin_next_position();
   return std::nullopt;
@@ -79,7 +99,7 @@ std::optional<Claim::Outcome> Claim::on_created() {
   unverified_ = records_.size();
   records_.push_back(own_record());
   step_ = Step::read_back;
-  return mode_ == Mode::forced ? std::optional(Outcome::won) : std::nullopt;
+  return std::nullopt;
 }
 
 }  // namespace relevo::witness

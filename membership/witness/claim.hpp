@@ -17,12 +17,12 @@ class Claim {
     watch,   ///< creates nothing
     prompt,  ///< begins with the creation, because the deadline is near
     late,    ///< reads each position before it creates anything
-    forced,  ///< passes every record, and reads nothing back
+    forced,  ///< stands for an Unblock, and is not a mode of this class
   };
   enum class Outcome : std::uint8_t {
     won,
     possible,     ///< a watch has found nothing that prevents a claim
-    stale,        ///< the peer has claimed, or this node has missed a whole cycle
+    stale,        ///< the peer has claimed or was unblocked, or this node has missed a whole cycle
     not_opened,   ///< the stored record is the peer's claim, and no open record follows it yet
     damaged,      ///< a record is missing, replaced or unreadable
     not_created,  ///< the store can be read, but the creation has failed
@@ -30,7 +30,8 @@ class Claim {
   };
 
   /// Every attempt for the same vote must use the same `nonce`, so that it recognizes a claim whose answer was lost.
-  Claim(Mode mode, NodeId self, const Record& stored, std::uint64_t nonce);
+  /// `unblock` is where the peer may have been unblocked without this node's knowledge.
+  Claim(Mode mode, NodeId self, const Record& stored, std::uint64_t nonce, std::optional<Position> unblock);
 
   /// Returns the request whose answer on_answer() expects. It may be sent more than once.
   [[nodiscard]] Request request() const;
@@ -42,9 +43,11 @@ class Claim {
   [[nodiscard]] const UserMessage& error() const { return error_; }
 
  private:
-  enum class Step : std::uint8_t { read_stored, read_next, create, read_result, read_back };
+  enum class Step : std::uint8_t { read_unblock, read_stored, read_next, create, read_result, read_back };
   [[nodiscard]] Record own_record() const;
   [[nodiscard]] bool may_create() const;
+  void begin_log();
+  [[nodiscard]] std::optional<Outcome> on_unblock(const Answer& answer);
   void begin_next_position();
   [[nodiscard]] std::optional<Outcome> on_free_position();
   [[nodiscard]] std::optional<Outcome> on_record(const std::optional<Record>& record);
@@ -54,8 +57,8 @@ class Claim {
   NodeId self_;
   std::uint64_t nonce_;
   std::vector<Record> records_;
-  Position next_;
-  Step step_ = Step::read_stored;
+  Position next_, unblock_;
+  Step step_ = Step::read_unblock;
   std::size_t unverified_ = 0;  ///< how many of `records_` have yet to be read back
   bool has_passed_open_ = false;
   UserMessage error_;

@@ -31,10 +31,12 @@ Claimant::Claimant(bool is_settled, Instant now) : is_settled_(is_settled) {
 void Claimant::on_situation(const Situation& next, std::uint64_t cycle, Local& local, Instant now) {
   const auto& before = local.situation;
   if (local.peer) last_peer_ = *local.peer;
-  // After a long pause, the peer's deadline has passed, so this claim is a late one.
-  if (before.has_joint_quorum && !next.has_joint_quorum && now >= paused_until_) {
+  if (before.has_joint_quorum && !next.has_joint_quorum) {
+    // The peer may have been counting during a pause. After a long one, the claim is a late one.
+    const auto since = now < paused_until_ ? paused_from_ : now;
     lost_peer_ = now;
-    doubt_ends_ = now + local.deadline();
+    doubt_ends_ = since + local.deadline();
+    prompt_until_ = now < doubt_ends_ + repair_interval ? now + local.deadline() : now;
   }
   if (next.ring == before.ring) return;
   // The peer may have had quorum in that ring even if this node has not. It is not in doubt if it is shutting down, or
@@ -55,8 +57,9 @@ void Claimant::on_situation(const Situation& next, std::uint64_t cycle, Local& l
 }
 
 void Claimant::on_pause(Duration length, const Local& local, Instant now) {
-  if (length < local.deadline() + repair_interval) return;
-  reading_since_.reset();
+  if (length < shortest_doubt + local.settings.detection_skew) return;
+  if (length > repair_interval + local.settings.detection_skew) reading_since_.reset();
+  paused_from_ = now - length;
   paused_until_ = now + 2s + local.settings.detection_skew;
 }
 
@@ -65,6 +68,7 @@ void Claimant::force(Instant now) { forced_until_ = now + force_time; }
 void Claimant::cancel(Instant now) {
   call_.cancel();
   claim_.reset();
+  unblock_.reset();
   repair_.reset();
   mode_.reset();
   next_pass_ = now;
@@ -90,7 +94,7 @@ Instant Claimant::claims_at(const Local& local) const {
   const bool goes_first =
       std::tie(local.manager.active_resources, settings.peer) > std::tie(last_peer_.active_resources, settings.self);
   // The watchdog has had no vouch during the detection, and little time is left.
-  if (local.situation.detects_late) return lost + (goes_first ? 0s : head_start / 5);
+  if (local.situation.detects_late) return lost;
   // A direct cable also loses its carrier when the peer fails, so half of the deadline must remain.
   const bool yields_to_carrier = local.situation.lacks_carrier && head_start + carrier_delay <= local.deadline() / 2;
   return lost + (goes_first ? 0s : head_start) + (yields_to_carrier ? carrier_delay : 0s);
@@ -105,6 +109,9 @@ Instant Claimant::settles_at(const Local& local) const {
 
 std::optional<Claim::Mode> Claimant::wanted_mode(const Local& local, Instant now) const {
   const auto& situation = local.situation;
+  // A node that runs on lowered expected votes must keep its peer from starting too, as soon as the store answers.
+  if (!situation.has_peer && (now < forced_until_ || unblock_ || situation.has_forced_quorum))
+    return Claim::Mode::forced;
   if (local.saved.chain.empty()) return std::nullopt;
   // Without a resource manager, the vote would only keep the peer from running the resources.
   const bool may_claim = is_eligible(local.saved) && situation.has_manager;
@@ -114,15 +121,15 @@ std::optional<Claim::Mode> Claimant::wanted_mode(const Local& local, Instant now
                            !local.saved.chain.back().is_claim_against(local.settings.self);
     return is_needed ? std::optional(Claim::Mode::late) : std::nullopt;
   }
-  if (now < forced_until_ || (claim_ && mode_ == Claim::Mode::forced)) return Claim::Mode::forced;
   if (!may_claim || !wants_vote_alone(local) || situation.waits_for_all) return Claim::Mode::watch;
-  if (now < doubt_ends_)
+  if (now < prompt_until_)
     return now >= claims_at(local) && finding_ != Claim::Outcome::damaged ? Claim::Mode::prompt : Claim::Mode::watch;
   const bool has_waited = reading_since_ && now >= *reading_since_ + late_claim_wait;
   return has_waited && local.settings.late_claim ? Claim::Mode::late : Claim::Mode::watch;
 }
 
 void Claimant::advance(Local& local, Instant now) {
+  if (!local.situation.has_peer && now >= prompt_until_) local.knows_unblocks = false;
   if (!local.holds && repair_) cancel(now);
   if (!local.holds) run_claim(local, now);
   if (local.holds) run_repair(local, now);
@@ -140,6 +147,7 @@ void Claimant::run_claim(Local& local, Instant now) {
     if (!mode) nonce_.reset();
   };
   follow_mode();
+  if (mode_ == Claim::Mode::forced) return run_unblock(local, now);
   if (const auto answer = call_.take_answer(now)) {
     if (const auto outcome = claim_->on_answer(*answer)) on_outcome(*outcome, local, now);
     if (local.holds) return;
@@ -147,10 +155,24 @@ void Claimant::run_claim(Local& local, Instant now) {
   }
   if (!claim_ && mode_ && now >= next_pass_) {
     if (!nonce_) nonce_ = local.rng.next();
-    claim_.emplace(*mode_, local.settings.self, local.saved.chain.back(), *nonce_);
+    claim_.emplace(*mode_, local.settings.self, local.saved.chain.back(), *nonce_,
+                   local.knows_unblocks ? std::nullopt : std::optional(next_unblock(local.saved)));
   }
   if (claim_ && !call_.is_open()) call_.send(claim_->request(), local, now);
   if (mode_ == Claim::Mode::prompt) call_.repeat(repeat_interval, local, now);
+}
+
+void Claimant::run_unblock(Local& local, Instant now) {
+  const auto answer = call_.take_answer(now);
+  if (const auto outcome = answer ? unblock_->on_answer(*answer) : std::nullopt) {
+    if (outcome == Unblock::Outcome::won) return win(local, now);
+    local.health.record(answer->error.empty() ? msg::witness::inconsistent() : answer->error, now);
+    unblock_.reset();
+    next_pass_ = now + watch_interval;
+  }
+  if (!nonce_) nonce_ = local.rng.next();
+  if (!unblock_ && now >= next_pass_) unblock_.emplace(local.settings.self, local.saved, *nonce_);
+  if (unblock_ && !call_.is_open()) call_.send(unblock_->request(), local, now);
 }
 
 void Claimant::on_outcome(Claim::Outcome outcome, Local& local, Instant now) {
@@ -164,7 +186,7 @@ void Claimant::on_outcome(Claim::Outcome outcome, Local& local, Instant now) {
   if (outcome == Claim::Outcome::stale) local.saved.is_stale = true;
   const bool has_read = outcome == Claim::Outcome::possible || outcome == Claim::Outcome::not_created;
   reading_since_ = has_read ? std::optional(reading_since_.value_or(now)) : std::nullopt;
-  if (now < doubt_ends_ && !local.saved.is_stale)
+  if (now < prompt_until_ && !local.saved.is_stale)
     next_pass_ = now + urgent_retry;
   else
     next_pass_ = now + (local.saved.is_stale && !is_claiming() ? repair_interval : watch_interval);
@@ -173,10 +195,10 @@ void Claimant::on_outcome(Claim::Outcome outcome, Local& local, Instant now) {
 void Claimant::win(Local& local, Instant now) {
   auto& saved = local.saved;
   if (mode_ == Claim::Mode::forced) {
-    // The peer has held the vote until an unknown time. The older records may be gone or replaced.
+    // The peer has held the vote until an unknown time.
     local.peer_silent_since.reset();
-    saved.chain = {claim_->records().back()};
-    saved.is_stale = false;
+    unblock_->apply(saved);
+    local.health.record({}, now);
   } else {
     for (const auto& record : claim_->records()) saved.append(record);
   }
@@ -206,7 +228,7 @@ void Claimant::run_repair(Local& local, Instant now) {
       return run_claim(local, now);
     }
   }
-  if (!repair_ && now >= next_pass_) repair_.emplace(local.saved.chain);
+  if (!repair_ && now >= next_pass_) repair_.emplace(local.saved);
   if (repair_ && !call_.is_open()) call_.send(repair_->request(), local, now);
 }
 
@@ -218,7 +240,7 @@ std::optional<Instant> Claimant::next_deadline(const Local& local, Instant now) 
   add(call_.is_open() ? call_.expires() : next_pass_);
   if (mode_ == Claim::Mode::prompt) add(call_.last_sent() + repeat_interval);
   if (reading_since_) add(*reading_since_ + late_claim_wait);
-  for (const auto time : {doubt_ends_, claims_at(local), settles_at(local), forced_until_}) add(time);
+  for (const auto time : {doubt_ends_, prompt_until_, claims_at(local), settles_at(local), forced_until_}) add(time);
   return next;
 }
 

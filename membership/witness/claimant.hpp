@@ -7,6 +7,7 @@
 #include "membership/witness/claim.hpp"
 #include "membership/witness/local.hpp"
 #include "membership/witness/repair.hpp"
+#include "membership/witness/unblocks.hpp"
 
 namespace relevo::witness {
 
@@ -20,7 +21,7 @@ class Claimant {
   void on_situation(const Situation& next, std::uint64_t cycle, Local& local, Instant now);
   void on_pause(Duration length, const Local& local, Instant now);
   void on_answer(const Answer& answer) { call_.on_answer(answer); }
-  /// Begins a claim that overrides rules 3, 4 and 6.
+  /// Begins an unblock.
   void force(Instant now);
   /// Makes the next pass begin without a wait.
   void check_now(Instant now) { next_pass_ = now; }
@@ -43,21 +44,24 @@ class Claimant {
   [[nodiscard]] std::optional<Claim::Mode> wanted_mode(const Local& local, Instant now) const;
   void cancel(Instant now);
   void run_claim(Local& local, Instant now);
+  void run_unblock(Local& local, Instant now);
   void on_outcome(Claim::Outcome outcome, Local& local, Instant now);
   void win(Local& local, Instant now);
   void run_repair(Local& local, Instant now);
 
   Call call_;
   std::optional<Claim> claim_;
+  std::optional<Unblock> unblock_;
   std::optional<Repair> repair_;
   std::optional<Claim::Mode> mode_;
   std::optional<std::uint64_t> nonce_;
   Claim::Outcome finding_ = Claim::Outcome::possible;
-  Statement last_peer_;                   ///< from the last ring with the peer
-  std::optional<Instant> lost_peer_;      ///< when the joint quorum ended. The doubt counts from here
-  std::optional<Instant> peer_doubts_;    ///< when the peer last left the ring, if it may have been in doubt then
-  std::optional<Instant> reading_since_;  ///< since when every watch has found that a claim is possible
-  Instant doubt_ends_{}, forced_until_{}, paused_until_{}, next_pass_{};
+  Statement last_peer_;                     ///< from the last ring with the peer
+  std::optional<Instant> lost_peer_;        ///< when the joint quorum ended. The doubt counts from here
+  std::optional<Instant> peer_doubts_;      ///< when the peer last left the ring, if it may have been in doubt then
+  std::optional<Instant> reading_since_;    ///< since when every watch has found that a claim is possible
+  Instant paused_from_{}, paused_until_{};  ///< a loss of the peer between these is the result of a pause
+  Instant doubt_ends_{}, prompt_until_{}, forced_until_{}, next_pass_{};
   bool is_settled_;
 };
 

@@ -46,7 +46,9 @@ void Client::on_answer(const Answer& answer) {
 }
 
 void Client::on_statement(const RingId& ring, BytesView bytes) {
-  received_ = decode_statement(bytes);
+  const auto statement = decode_statement(bytes);
+  if (!statement) return;
+  received_ = statement;
   received_in_ = ring;
 }
 
@@ -64,7 +66,6 @@ void Client::check(Instant now) {
 
 Status Client::unblock(Instant now) {
   if (local_.situation.has_peer || local_.holds) return fail(ErrorKind::invalid, msg::witness::not_blocked());
-  if (local_.saved.chain.empty()) return fail(ErrorKind::invalid, obstacle());
   claimant_.force(now);
   return {};
 }
@@ -109,10 +110,10 @@ void Client::follow_peer() {
   const auto own = local_.saved.stored(), other = local_.peer->progress.stored;
   const bool has_later_claim = own && other && other->at.log == own->at.log && other->at.number > own->at.number &&
                                other->is_claim_against(local_.settings.self);
-  // Two holders are the result of an unblock or of a lost claim. The later claim wins, or else both give up.
-  const bool has_overridden =
-      local_.holds && other && other->at.log == own->at.log && other->at.number < own->at.number;
-  if (!has_later_claim && (!local_.peer->holds || has_overridden)) return;
+  // Rule 8: an unblock voids every earlier claim. If two holders meet without one, the store has lost a claim.
+  const auto unblocks = local_.peer->progress.unblocks;
+  if (unblocks < local_.saved.unblocks) return;
+  if (unblocks == local_.saved.unblocks && !has_later_claim && !local_.peer->holds) return;
   if (std::exchange(local_.holds, false))
     local_.out.notes.push_back({Level::error, msg::witness::vote_lost(local_.settings.peer_name)});
   local_.saved.is_stale = true;
@@ -196,6 +197,8 @@ WitnessView Client::view() const {
   WitnessView view{.sync_request = cycle_ ? cycle_->sync_request() : 0, .trouble = trouble()};
   if (local_.peer && local_.peer->holds) view.holder = local_.settings.peer;
   if (local_.holds) view.holder = local_.settings.self;
+  const auto& chain = local_.saved.chain;
+  view.was_unblocked = !local_.saved.is_stale && !chain.empty() && chain.front().kind == Record::Kind::forced;
   return view;
 }
 
@@ -235,7 +238,7 @@ Summary Client::summary(Instant now) const {
           .since_check = health.checks() != 0 ? std::optional(now - health.checked()) : std::nullopt,
           .claim_time = cycle_ ? cycle_->claim_time() : Duration{},
           .deadline = local_.deadline(),
-          .can_unblock = !local_.situation.has_peer && !local_.holds && !local_.saved.chain.empty()};
+          .can_unblock = !local_.situation.has_peer && !local_.holds};
 }
 
 }  // namespace relevo::witness

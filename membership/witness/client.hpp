@@ -40,7 +40,7 @@ class Client final : public quorum::Device {
   void request_vouch(Instant now) { vouched_ = now; }
   /// Tests the store now.
   void check(Instant now);
-  /// Claims the vote although the peer may have newer changes. Errors: the node is not alone, or has no record.
+  /// Claims the vote although the peer may have newer changes. Errors: the node is not alone, or holds the vote.
   [[nodiscard]] Status unblock(Instant now);
   /// Acts on the events, the membership and the time.
   [[nodiscard]] Output step(const Situation& situation, Instant now);

@@ -13,6 +13,9 @@ namespace {
 constexpr std::uint64_t kept_records = 288;
 /// A node waits this long for its peer, for the CIB or for its disk, and then tests the store again.
 constexpr Duration longest_wait = 45s;
+constexpr std::uint64_t most_unreadable = 4;
+/// A store that is not atomic fails only some races.
+constexpr std::uint64_t races_after_failure = 12;
 constexpr Duration slow_store_interval = 30s;
 
 /// Returns nothing if the nodes have no record, or if their records cannot be in the same log.
@@ -30,6 +33,7 @@ void adopt(const Record& record, Local& local, Instant now) {
   } else if (record.is_claim_against(local.settings.self)) {
     local.peer_silent_since.reset();
   }
+  std::erase_if(local.saved.chain, [](const Record& old) { return old.kind == Record::Kind::forced; });
   local.saved.append(record);
   local.saved.is_stale = false;
 }
@@ -43,7 +47,8 @@ Cycle::Cycle(Local& local, Instant now) : log_seed_(local.rng.next()) { begin(1,
 void Cycle::restart(Local& local, Instant now) { begin(own_.cycle + 1, local, now); }
 
 void Cycle::begin(std::uint64_t cycle, Local& local, Instant now) {
-  own_ = {cycle, Phase::begun, local.saved.stored(), local.saved.oldest, log_seed_, local.rng.next()};
+  own_ = {cycle,     Phase::begun,     local.saved.stored(), local.saved.oldest,
+          log_seed_, local.rng.next(), local.saved.unblocks};
   call_.cancel();
   has_failed_ = is_new_log_ = awaits_sync_ = has_recorded_ = false;
   enter(Phase::begun, local, now);
@@ -94,12 +99,14 @@ void Cycle::advance(Local& local, bool is_claiming, Instant now) {
 void Cycle::leave_phase(Local& local, bool is_claiming, Instant now) {
   switch (own_.phase) {
     case Phase::begun:
-      return survey(local, now);
+      own_.found_unblocks = std::max(own_.unblocks, local.peer->progress.unblocks);
+      return read_unblocks(local, now);
     case Phase::surveyed:
       return release(local, is_claiming, now);
     case Phase::released:
       return confirm(local, now);
     case Phase::confirmed:
+      local.saved.unblocks = own_.found_unblocks;
       if (own_.stored && own_.stored->at.log == record_.at.log) {
         adopt(record_, local, now);
       } else {
@@ -117,6 +124,10 @@ void Cycle::leave_phase(Local& local, bool is_claiming, Instant now) {
     case Phase::done:
       return;
   }
+}
+
+void Cycle::read_unblocks(Local& local, Instant now) {
+  send(Step::read_unblock, read_request({local.saved.device_id, own_.found_unblocks + 1}), local, now);
 }
 
 void Cycle::survey(Local& local, Instant now) {
@@ -157,6 +168,16 @@ void Cycle::on_result(const Answer& answer, Local& local, Instant now) {
 
 void Cycle::on_survey_result(Step step, const Answer& answer, Local& local, Instant now) {
   const auto elapsed = now - call_.last_sent();
+  if (step == Step::read_unblock) {
+    // This is the first request, so it includes the time for a new connection.
+    read_time_ = elapsed;
+    if (answer.kind == Answer::Kind::missing) return survey(local, now);
+    // A crash can leave an unreadable file on a share, but a proxy may give the same page for every name.
+    if (!record_in(answer, {local.saved.device_id, ++own_.found_unblocks}) &&
+        own_.found_unblocks > std::max(own_.unblocks, local.peer->progress.unblocks) + most_unreadable)
+      return fail(msg::witness::inconsistent(), local, now);
+    return read_unblocks(local, now);
+  }
   if (step == Step::create_log) return send(Step::read_newest, read_request(record_.at), local, now);
   if (step == Step::test) {
     if (answer.kind != Answer::Kind::exists) {
@@ -172,13 +193,13 @@ void Cycle::on_survey_result(Step step, const Answer& answer, Local& local, Inst
     return send(Step::test, create_request(record_), local, now);
   const auto found = record_in(answer, step == Step::read_newest ? record_.at : record_.at.next());
   if (!found || (step == Step::read_newest && found != record_)) return create_log(local, now);
-  if (step == Step::read_newest) read_time_ = elapsed;
   record_ = *found;
   send(Step::read_next, read_request(record_.at.next()), local, now);
 }
 
 void Cycle::release(Local& local, bool is_claiming, Instant now) {
-  if (own_.found != local.peer->progress.found) return fail(msg::witness::different_records(), local, now);
+  if (own_.found != local.peer->progress.found || own_.found_unblocks != local.peer->progress.found_unblocks)
+    return fail(msg::witness::different_records(), local, now);
   // Rule 1. A holder that gave up the vote earlier would only depend on the store again.
   if (is_claiming || (local.holds && !(local.manager.is_in_sync && local.peer->is_in_sync))) return;
   if (std::exchange(local.holds, false)) local.out.notes.push_back({Level::notice, msg::witness::released()});
@@ -187,7 +208,8 @@ void Cycle::release(Local& local, bool is_claiming, Instant now) {
 
 void Cycle::confirm(Local& local, Instant now) {
   // Only a holder acknowledges a change alone. Without a new record, there has been none since the last confirmation.
-  if (own_.stored == record_ && !local.saved.is_stale) return enter(Phase::confirmed, local, now);
+  if (own_.stored == record_ && own_.unblocks == own_.found_unblocks && !local.saved.is_stale)
+    return enter(Phase::confirmed, local, now);
   // Both nodes have released the vote at an earlier point of the total order. The resource manager therefore gets this
   // request after every change that the holder has acknowledged alone.
   if (!std::exchange(awaits_sync_, true)) sync_request_ = local.rng.next() | 1U;
@@ -197,16 +219,20 @@ void Cycle::confirm(Local& local, Instant now) {
 void Cycle::finish(Local& local, Instant now) {
   const auto& peer = local.peer->progress;
   // The nodes have just raced, as they would for a claim.
-  local.saved.is_suspended = own_.has_created && peer.has_created;
-  if (local.saved.is_suspended) return fail(msg::witness::condition_ignored(), local, now);
-  if (is_new_log_ && own_.stored) local.out.notes.push_back({Level::warning, msg::witness::new_log()});
+  const bool have_both_won = own_.has_created && peer.has_created;
+  auto& races = local.saved.races_to_pass;
+  races = have_both_won ? races_after_failure : races - std::min<std::uint64_t>(races, 1);
+  local.saved.is_suspended = races != 0;
+  if (have_both_won) return fail(msg::witness::condition_ignored(), local, now);
+  if (is_new_log_ && own_.stored && own_.unblocks == peer.unblocks)
+    local.out.notes.push_back({Level::warning, msg::witness::new_log()});
   if (peer.stored && peer.stored->at.log == record_.at.log)
     local.saved.oldest = std::max(local.saved.oldest, peer.oldest);
   // The peer has kept a log that this node had discarded, and a holder has repaired it.
   if (local.saved.discarded.log == record_.at.log) local.saved.discarded_end = 0;
   adopt(record_, local, now);
   log_seed_ = local.rng.next();
-  is_open_ = true;
+  is_open_ = local.knows_unblocks = true;
   local.health.record({}, now);
   enter(Phase::done, local, now);
   remove_next(local, now);

@@ -29,7 +29,17 @@ class Cycle {
   [[nodiscard]] Duration claim_time() const;
 
  private:
-  enum class Step : std::uint8_t { none, read_newest, create_log, read_next, test, create_open, read_open, remove };
+  enum class Step : std::uint8_t {
+    none,
+    read_unblock,
+    read_newest,
+    create_log,
+    read_next,
+    test,
+    create_open,
+    read_open,
+    remove
+  };
   void begin(std::uint64_t cycle, Local& local, Instant now);
   void send(Step step, const Request& request, Local& local, Instant now);
   void enter(Phase phase, const Local& local, Instant now);
@@ -37,6 +47,7 @@ class Cycle {
   void on_result(const Answer& answer, Local& local, Instant now);
   void on_survey_result(Step step, const Answer& answer, Local& local, Instant now);
   void leave_phase(Local& local, bool is_claiming, Instant now);
+  void read_unblocks(Local& local, Instant now);
   void survey(Local& local, Instant now);
   void create_log(Local& local, Instant now);
   void release(Local& local, bool is_claiming, Instant now);

@@ -37,6 +37,7 @@ struct Local {
   Saved saved{};
   std::optional<Saved> durable{};  ///< what the disk has, if no write is in progress
   bool holds = false;
+  bool knows_unblocks = false;  ///< a cycle has ended, and this node has not been alone beyond its deadline since
   /// Since this time, the peer cannot have held the vote. It is always set while this node holds it.
   std::optional<Instant> peer_silent_since{};
   Situation situation{};

@@ -24,7 +24,7 @@ struct Record {
   enum class Kind : std::uint8_t {
     open,    ///< both nodes had every change, and either may claim after it
     claim,   ///< `author` may have continued alone
-    forced,  ///< a claim by `relevo quorum unblock`
+    forced,  ///< `author` was unblocked; see unblocks.hpp
   };
   Position at{};
   Kind kind = Kind::open;

@@ -2,25 +2,27 @@
 // could claim after it and pass its read-back.
 #include "membership/witness/repair.hpp"
 
-#include <utility>
+#include "membership/witness/unblocks.hpp"
 
 namespace relevo::witness {
 
-Repair::Repair(std::vector<Record> chain) : unchecked_(std::move(chain)), self_(unchecked_.back().author) {}
+Repair::Repair(const Saved& saved)
+    : unchecked_(saved.chain), self_(unchecked_.back().author), unblock_(next_unblock(saved)) {}
 
 Request Repair::request() const {
   const auto& record = unchecked_.back();
   if (step_ == Step::create) return create_request(record);
-  return read_request(step_ == Step::read_successor ? record.at.next() : record.at);
+  return read_request(step_ == Step::read_unblock ? unblock_ : record.at);
 }
 
 std::optional<Repair::Outcome> Repair::on_answer(const Answer& answer) {
   if (answer.kind == Answer::Kind::failed) return Outcome::failed;
   const auto expected = unchecked_.back();
-  if (step_ == Step::read_successor) {
-    const auto next = record_in(answer, expected.at.next());
-    if (next && next->kind == Record::Kind::forced && next->author != self_) return Outcome::lost;
-    step_ = Step::read;
+  if (step_ == Step::read_unblock) {
+    const auto forced = record_in(answer, unblock_);
+    if (forced && forced->author != self_) return Outcome::lost;
+    unblock_ = unblock_.next();
+    if (!forced) step_ = Step::read;
   } else if (step_ == Step::create) {
     has_repaired_ = true;
     step_ = Step::read_result;

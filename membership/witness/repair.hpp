@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "membership/witness/record.hpp"
+#include "membership/witness/saved.hpp"
 
 namespace relevo::witness {
 
@@ -20,8 +20,8 @@ class Repair {
     failed,   ///< the last answer has the cause
   };
 
-  /// `chain` ends with the holder's claim.
-  explicit Repair(std::vector<Record> chain);
+  /// The stored record must be the holder's claim.
+  explicit Repair(const Saved& saved);
 
   /// Returns the request whose answer on_answer() expects.
   [[nodiscard]] Request request() const;
@@ -29,11 +29,12 @@ class Repair {
   [[nodiscard]] std::optional<Outcome> on_answer(const Answer& answer);
 
  private:
-  enum class Step : std::uint8_t { read_successor, read, create, read_result };
+  enum class Step : std::uint8_t { read_unblock, read, create, read_result };
 
   std::vector<Record> unchecked_;
   NodeId self_;
-  Step step_ = Step::read_successor;
+  Position unblock_;
+  Step step_ = Step::read_unblock;
   bool has_repaired_ = false;
 };
 

@@ -35,7 +35,8 @@ Bytes encode(const Saved& saved) {
   for (const auto& record : saved.chain) write(out, record);
   out.boolean(saved.is_stale);
   out.boolean(saved.is_suspended);
-  for (const auto number : {saved.oldest, saved.discarded.log, saved.discarded.number, saved.discarded_end})
+  for (const auto number : {saved.oldest, saved.discarded.log, saved.discarded.number, saved.discarded_end,
+                            saved.unblocks, saved.races_to_pass})
     out.u64(number);
   return out.take();
 }
@@ -61,6 +62,8 @@ std::optional<Saved> decode_saved(BytesView bytes) {
   saved.oldest = in.u64();
   saved.discarded = {in.u64(), in.u64()};
   saved.discarded_end = in.u64();
+  saved.unblocks = in.u64();
+  saved.races_to_pass = in.u64();
   return in.ok() ? std::optional(saved) : std::nullopt;
 }
 

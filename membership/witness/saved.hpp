@@ -19,6 +19,8 @@ struct Saved {
   std::uint64_t oldest = 1;         ///< the lowest number in the log that may not have been deleted
   Position discarded{};             ///< the same for a discarded log
   std::uint64_t discarded_end = 0;  ///< the number after that log's last record
+  std::uint64_t unblocks = 0;       ///< the number of the last unblock that this node has made, or synced with (rule 8)
+  std::uint64_t races_to_pass = 0;  ///< before a suspension ends
 
   [[nodiscard]] std::optional<Record> stored() const;
   /// Makes `record` the stored record.

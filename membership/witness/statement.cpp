@@ -9,7 +9,9 @@ Bytes encode(const Statement& statement) {
   out.u64(progress.cycle);
   out.u8(static_cast<std::uint8_t>(progress.phase));
   write(out, progress.stored);
-  for (const auto number : {progress.oldest, progress.log_seed, progress.nonce}) out.u64(number);
+  for (const auto number :
+       {progress.oldest, progress.log_seed, progress.nonce, progress.unblocks, progress.found_unblocks})
+    out.u64(number);
   write(out, progress.found);
   for (const bool flag : {progress.has_created, statement.holds, statement.is_stale, statement.is_ready,
                           statement.is_leaving, statement.is_in_sync})
@@ -27,6 +29,8 @@ std::optional<Statement> decode_statement(BytesView bytes) {
                                          .oldest = in.u64(),
                                          .log_seed = in.u64(),
                                          .nonce = in.u64(),
+                                         .unblocks = in.u64(),
+                                         .found_unblocks = in.u64(),
                                          .found = read_record(in),
                                          .has_created = in.boolean()},
                             .holds = in.boolean(),

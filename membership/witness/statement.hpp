@@ -24,12 +24,14 @@ enum class Phase : std::uint8_t {
 struct Progress {
   std::uint64_t cycle = 0;  ///< counts the cycles of this ring. Either node can begin the next one
   Phase phase = Phase::begun;
-  std::optional<Record> stored{};  ///< when the cycle began
-  std::uint64_t oldest = 1;        ///< Saved::oldest
-  std::uint64_t log_seed = 0;      ///< its half of the ID of a new log
-  std::uint64_t nonce = 0;         ///< its half of the nonce of the open record
-  std::optional<Record> found{};   ///< the end of the log
-  bool has_created = false;        ///< the store has accepted the open record from this node
+  std::optional<Record> stored{};    ///< when the cycle began
+  std::uint64_t oldest = 1;          ///< Saved::oldest
+  std::uint64_t log_seed = 0;        ///< its half of the ID of a new log
+  std::uint64_t nonce = 0;           ///< its half of the nonce of the open record
+  std::uint64_t unblocks = 0;        ///< Saved::unblocks
+  std::uint64_t found_unblocks = 0;  ///< the end of that log
+  std::optional<Record> found{};     ///< the end of the log
+  bool has_created = false;          ///< the store has accepted the open record from this node
   bool operator==(const Progress&) const = default;
 };
 

@@ -34,7 +34,8 @@ struct Situation {
   bool has_manager = false;       ///< the local resource manager is in its process group
   bool waits_for_all = false;
   bool lacks_carrier = false;
-  bool detects_late = false;  ///< the ring waits for the whole grace period before it drops a node
+  bool detects_late = false;       ///< the ring waits for the whole grace period before it drops a node
+  bool has_forced_quorum = false;  ///< the node has quorum alone, because the expected votes were lowered
 };
 
 /// What the shell does after a step, from top to bottom.

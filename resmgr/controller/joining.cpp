@@ -57,9 +57,9 @@ void Controller::Impl::send_hello(Turn& turn) {
   hello.name = membership.name();
   hello.instance = instance;
   hello.lineage = lineage_to_announce(replica);
-  // The holder of a witness must win the sync. After an unblock, the peer's last ring can have the higher number.
+  // A node that was unblocked must win the sync, although the peer's last ring can have the higher number.
   if (const auto& witness = replica.quorum().witness;
-      witness && witness->holder == membership.me().node && disk_health.is_proven(node_view()))
+      witness && witness->was_unblocked && disk_health.is_proven(node_view()))
     hello.lineage = std::max(hello.lineage, replica.ring().ring.seq);
   hello.version = replica.ranked_version();
   hello.shutting_down = shutdown.has_begun();

@@ -26,14 +26,15 @@
  *  18  Doubt ends at the deadline.
  *  19  Doubt is no vouch.
  *  20  The silence of the witness begins with the open record after the peer's claim.
+ *  21  A claim ends at the peer's unblock (rule 8).
  */
 #ifndef FAULTS
 #define FAULTS 3
 #endif
 #define RECORDS 5 /* in one log, after its first */
-#define NEW_LOG 7 /* the first slot of the second log */
-#define SLOTS 14
-#define NONE 15
+#define NEW_LOG 7 /* the slots of one log */
+#define SLOTS 21
+#define NONE 22
 #define OPEN 2
 
 /* Times, in ticks */
@@ -51,6 +52,9 @@ byte plant;
 byte store[SLOTS];     /* 0, or 4 * nonce + author */
 byte chain[2 * SLOTS]; /* each node's records since its last open record */
 byte position[2];
+byte last_log, fresh_log; /* first slots. No node has adopted the fresh log */
+byte unblocks, known_unblocks[2];
+bool is_out_of_logs;
 byte flying[3], target[3]; /* the last request of each author, which the store may execute at any later time */
 byte open_records, faults, calm_ticks;
 bool together = true, is_store_up = true, is_calm, is_last_loss, was_damaged;
@@ -81,9 +85,10 @@ bool needs_repair[2];
 #define is_due(n) (together -> needs_vote[n] && !holds[peer(n)] : doubt[n] > 0 || watched[n] >= LATE || plant == 13)
 #define has_quorum(n) (is_up[n] && (together || (holds[n] && quiet[n] == 0)))
 #define in_cycle(n, p) (together && !has_left[n] && phase[n] == p && phase[peer(n)] >= p)
-#define same_log(a, b) ((a >= NEW_LOG) == (b >= NEW_LOG))
+#define same_log(a, b) (a / NEW_LOG == b / NEW_LOG)
 
-#define is_full (store[RECORDS] != 0 || store[NEW_LOG + RECORDS] != 0)
+#define is_full (store[RECORDS] + store[NEW_LOG + RECORDS] + store[2 * NEW_LOG + RECORDS] != 0 || is_out_of_logs)
+#define has_free_log (last_log + NEW_LOG < SLOTS)
 
 /* The nonce is higher than any other of that author that still exists, which keeps the number of states small. */
 inline new_record(record, who) {
@@ -211,7 +216,9 @@ end:
   :: d_step { can_claim(n) && is_due(n) && cursor[n] == 0 && !has_failed[n] ->
        if :: together -> mine[n] = 0 :: else fi;
        cursor[n] = position[n] + 1; previous[n] = stored(n);
-       has_left[n] = together }
+       has_left[n] = together;
+       if :: known_unblocks[n] < unblocks && plant != 21 -> lose(n) :: else fi;
+       check() }
   :: d_step { cursor[n] > 0 && !is_sent[n] && (author(previous[n]) != peer(n) || plant == 5) && store[cursor[n]] == 0 &&
               cursor[n] % NEW_LOG <= RECORDS ->
        if :: mine[n] == 0 -> new_record(mine[n], n) :: else fi;
@@ -256,11 +263,11 @@ end:
        :: position[n] != NONE && same_log(position[n], found) || plant == 15 -> adopt(n, found, found_record)
        :: else -> forget(n); is_store_silent[n] = false; store_silence[n] = 0
        fi;
-       has_seen_loss[n] = false; phase[n] = STORED }
+       known_unblocks[n] = unblocks; has_seen_loss[n] = false; phase[n] = STORED }
   :: d_step { in_cycle(n, STORED) && opened == 0 && found % NEW_LOG < RECORDS && plant != 3 ->
        new_record(opened, OPEN); flying[OPEN] = opened; target[OPEN] = found + 1 }
   :: d_step { in_cycle(n, STORED) && is_store_up && store[found + 1] != 0 ->
-       if :: store[found + 1] == opened -> adopt(n, found + 1, opened); phase[n] = DONE :: else -> new_cycle() fi }
+       if :: store[found + 1] == opened -> adopt(n, found + 1, opened); phase[n] = DONE; fresh_log = 0 :: else -> new_cycle() fi }
   :: d_step { together && misses_change[n] -> misses_change[n] = false }
   :: d_step { together && has_left[n] && cursor[n] == 0 && cursor[peer(n)] == 0 -> new_cycle() }
 
@@ -274,13 +281,11 @@ end:
 #endif
 
   /* The administrator unblocks a node only if the peer is off, and the rules leave no other way. */
-  :: d_step { is_up[n] && !is_up[peer(n)] && !holds[n] && is_store_up && !is_last_loss && position[n] != NONE &&
-              flying[peer(n)] == 0 && flying[OPEN] == 0 && !is_full && (is_calm || !was_damaged) &&
-              (is_beaten[n] || author(stored(n)) == peer(n) || store[position[n]] != stored(n)) ->
-       end_claim(n); new_record(mine[n], n);
-       for (i : position[n] + 1 .. SLOTS - 1) { if :: cursor[n] == 0 && store[i] == 0 -> cursor[n] = i :: else fi }
-       store[cursor[n]] = mine[n]; is_beaten[n] = false; has_seen_loss[n] = false; misses_change[n] = false;
-       needs_repair[n] = false; win(n); check() }
+  :: d_step { is_up[n] && !is_up[peer(n)] && !holds[n] && is_store_up && !is_last_loss && has_free_log &&
+              (position[n] == NONE || is_beaten[n] || author(stored(n)) == peer(n) || store[position[n]] != stored(n)) ->
+       end_claim(n); forget(n); unblocks++; known_unblocks[n] = unblocks;
+       last_log = last_log + NEW_LOG; cursor[n] = last_log; mine[n] = 4 + n; store[last_log] = mine[n];
+       has_seen_loss[n] = false; misses_change[n] = false; store_silence[n] = 0; win(n); check() }
 
   /* Faults */
   :: d_step { may_fail && is_up[n] && !is_at_risk -> faults++; power_off(n); check() }
@@ -322,7 +327,6 @@ inline roll_back(keep) {
                           flying[0] + flying[1] + flying[OPEN] == 0)
 #define is_repair_due (is_store_up && (has_gap(0) || has_gap(1)) && plant != 11)
 #define is_running(n) (is_active[n] && has_quorum(n))
-#define lacks_record(n) (!is_up[n] || position[n] == NONE)
 
 init {
   c_code { now.plant = getenv("PLANT") ? atoi(getenv("PLANT")) : 0; };
@@ -339,17 +343,20 @@ end:
   :: d_step { is_store_up && flying[1] != 0 -> execute(1) }
   :: d_step { is_store_up && flying[OPEN] != 0 -> execute(OPEN) }
   /* The survey finds the end of the log, or begins a new log. */
-  :: d_step { together && is_store_up && phase[0] == 0 && !has_left[0] && !has_left[1] ->
+  :: d_step { together && is_store_up && phase[0] == 0 && !is_out_of_logs && !has_left[0] && !has_left[1] ->
        for (k : 0 .. 1) { if :: holds[peer(k)] -> lose(k) :: else fi } /* the holder's statement */
        k = (position[0] == NONE || position[1] != NONE && position[1] > position[0]);
        found = position[k];
        if
-       :: found == NONE || store[found] != stored(k) || position[0] == position[1] && stored(0) != stored(1) ->
-          found = NEW_LOG; store[found] = 4 + OPEN
+       :: found == NONE || store[found] != stored(k) || position[0] == position[1] && stored(0) != stored(1) ||
+          position[peer(k)] != NONE && !same_log(position[0], position[1]) ->
+          if :: fresh_log == 0 && has_free_log -> last_log = last_log + NEW_LOG; fresh_log = last_log :: else fi;
+          is_out_of_logs = fresh_log == 0; found = fresh_log;
+          if :: !is_out_of_logs -> store[found] = 4 + OPEN :: else fi
        :: else
        fi;
        for (i : 0 .. RECORDS) { found = found + (store[found + 1] != 0) }
-       found_record = store[found]; phase[0] = SURVEYED; phase[1] = SURVEYED }
+       found_record = store[found]; phase[0] = (is_out_of_logs -> 0 : SURVEYED); phase[1] = phase[0] }
   :: d_step { may_fail && together && phase[0] == DONE && phase[1] == DONE -> faults++; new_cycle() }
   :: d_step { may_fail && together && !is_at_risk -> faults++; split(); check() }
   :: d_step { !together && is_up[0] && is_up[1] && !is_at_risk -> together = true; new_ring(); quiet[0] = 0; quiet[1] = 0 }
@@ -375,8 +382,8 @@ end:
        if :: together -> new_ring() :: else fi }
   :: atomic { timeout && is_calm && calm_ticks < RECOVERY -> d_step { calm_ticks++; tick(true) } }
   :: atomic { timeout && calm_ticks == RECOVERY ->
-       /* A node without a record needs `expected-votes`, and the search has a limited number of records. */
-       assert(is_running(0) || is_running(1) || is_full || lacks_record(0) && lacks_record(1) && !is_last_loss);
+       /* The search has a limited number of records and logs. */
+       assert(is_running(0) || is_running(1) || is_full || !has_free_log && !together && !is_last_loss);
        if
        :: together -> is_last_loss = true; calm_ticks = 0; d_step { power_off(0) }
        :: together -> is_last_loss = true; calm_ticks = 0; d_step { power_off(1) }

@@ -173,12 +173,89 @@ TEST_CASE_METHOD(Pair, "The log keeps 288 records, and a node with an old disk c
     run(300ms);
   }
   CHECK(objects.size() == 288);
-  CHECK(requests == 10);
+  CHECK(requests == 12);
   power_off(a);
   b.options.saved = backup;
   start(b);
   run(1min);
   CHECK(b.state() == "damaged");
+}
+
+TEST_CASE_METHOD(Pair, "An unblock stops the peer even if the unblocked node has no record") {
+  power_off(a);
+  b.options.saved.reset();
+  start(b);
+  run(1s);
+  REQUIRE(b.client->unblock(now));
+  run(2s);
+  CHECK(b.has_vote());
+  start(a);
+  if (GENERATE(true, false)) {
+    // The ring splits again before the first statement.
+    a.situation = {{NodeId{1}, ++counter}, true, false, true, true};
+    run(10ms);
+    split();
+  }
+  run(1min);
+  CHECK(a.state() == "stale");
+  power_off(b);
+  start(b);
+  CHECK(b.client->view().was_unblocked);
+  join();
+  run(1s);
+  CHECK(a.state() == "ready");
+  CHECK_FALSE(b.client->view().was_unblocked);
+  power_off(b);
+  start(a);
+  run(31s);
+  CHECK(a.has_vote());
+}
+
+TEST_CASE_METHOD(Pair, "An unblock does not take the error page of a proxy for a win") {
+  a.alter = [](const Request& request, Answer& answer) { answer = {request.id, Answer::Kind::done, "<html>"}; };
+  power_off(b);
+  run(5s);
+  requests = 0;
+  REQUIRE(a.client->unblock(now));
+  run(1min);
+  CHECK_FALSE(a.has_vote());
+  CHECK(requests < 60);
+}
+
+TEST_CASE_METHOD(Pair, "A node on lowered expected votes claims before its peer can") {
+  a.reaches_store = false;
+  power_off(b);
+  run(1min);
+  start(b);
+  run(20s);
+  a.situation.has_forced_quorum = a.reaches_store = true;
+  run(1min);
+  CHECK(a.has_vote());
+  CHECK(b.state() == "stale");
+}
+
+TEST_CASE_METHOD(Pair, "A race that both nodes have won suspends claims for more than one cycle") {
+  const auto before = objects;
+  const auto unchanged = a.alter;
+  a.alter = b.alter = [&](const Request& request, Answer& answer) {
+    if (request.kind == Request::Kind::create && !before.contains(request.name)) answer.kind = Answer::Kind::done;
+  };
+  a.client->check(now);
+  run(200ms);
+  a.alter = b.alter = unchanged;
+  run(30min);
+  CHECK(b.state() == "suspended");
+  run(31min);
+  CHECK(b.state() == "ready");
+}
+
+TEST_CASE_METHOD(Pair, "The doubt of a paused node counts from the start of the pause") {
+  now += 8s;
+  b.client->on_pause(8s, now);
+  b.reaches_store = false;
+  split();
+  run(10ms);
+  CHECK_FALSE(b.client->keeps_vote());
 }
 
 }  // namespace relevo::witness::test
