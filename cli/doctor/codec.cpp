@@ -50,6 +50,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ClosedPorts, kind, place, is_udp, ranges)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FirewallFacts, is_unknown, closed)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Installed, is_known, packages, files)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StartFacts, evidence, trial_error, installed)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(WitnessFacts, state, trouble, checked_ms_ago, credentials_error, token_expiry)
 // These members are required. encode_facts() adds the optional ones.
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HostFacts, version, is_configured, is_running, starts_at_boot,
                                    is_arbiter_unreachable, config_error, daemon_error, record_error, free_bytes,
@@ -65,6 +66,7 @@ std::string encode_facts(const HostFacts& facts) {
   nlohmann::json encoded = facts;
   if (facts.storage) encoded["storage"] = *facts.storage;
   if (facts.denials) encoded["denials"] = *facts.denials;
+  encoded["witness"] = facts.witness;
   encoded["firewall"] = facts.firewall;
   encoded["service_firewalls"] = facts.service_firewalls;
   if (facts.listeners) encoded["listeners"] = takeover::encode_listeners(*facts.listeners);
@@ -86,6 +88,7 @@ HostFacts decode_facts(std::string_view text) {
     auto facts = parsed->get<HostFacts>();
     if (parsed->contains("storage")) facts.storage = parsed->at("storage").get<std::vector<StorageProblem>>();
     if (parsed->contains("denials")) facts.denials = parsed->at("denials").get<Denials>();
+    facts.witness = parsed->value("witness", WitnessFacts{});
     facts.firewall = parsed->value("firewall", Firewall{});
     if (parsed->contains("service_firewalls")) parsed->at("service_firewalls").get_to(facts.service_firewalls);
     facts.listeners = takeover::decode_listeners(resmgr::text_of(*parsed, "listeners"));

@@ -77,8 +77,11 @@ nlohmann::json gather_membership(const io::Root& root, HostFacts& facts) {
     return {};
   }
   const auto& quorum = (*report)["quorum"];
-  facts.is_arbiter_unreachable =
-      resmgr::flag_of(quorum, "device_configured") && !resmgr::flag_of(quorum, "device_alive");
+  if (const auto witness = quorum.find("witness"); witness != quorum.end())
+    facts.witness = {resmgr::text_of(*witness, "state"), resmgr::text_of(*witness, "trouble"),
+                     resmgr::signed_of(*witness, "checked_ms_ago")};
+  else if (resmgr::flag_of(quorum, "device_configured"))
+    facts.is_arbiter_unreachable = !resmgr::flag_of(quorum, "device_alive");
   facts.link_timeout_ms = resmgr::signed_of((*report)["options"], "link_timeout_ms");
   if (const auto statistics = (*daemon)->report("cmap-stats"))
     facts.longest_stall_ms = longest_stall_ms(*statistics, io::local_now().at, 24h);

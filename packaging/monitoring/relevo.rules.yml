@@ -80,6 +80,13 @@ groups:
           summary: "An attempt to fence node {{ $labels.target }} has failed in the last 10 minutes."
           description: "Run 'relevo stonith history show {{ $labels.target }}'."
 
+      - alert: RelevoWitnessSuspended
+        expr: max by (cluster, exported_cluster) (relevo_witness_suspended) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The witness of cluster {{ or $labels.exported_cluster $labels.cluster }} has accepted a record twice, so no node can take over."
+          description: "Run 'relevo quorum witness status'."
+
   - name: relevo-warning
     rules:
       - alert: RelevoHostNotScraped
@@ -161,6 +168,14 @@ groups:
         annotations:
           summary: "Node {{ $labels.node }} cannot use {{ $value }} of its SBD disks. Fencing needs a majority of the disks."
           description: "Run 'relevo fencing status'."
+
+      - alert: RelevoWitnessProblem
+        expr: relevo_witness_problem == 1 unless on (cluster, exported_cluster) relevo_witness_suspended == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The witness is unavailable, slow or damaged for {{ $labels.instance }}."
+          description: "Run 'relevo quorum witness status' on that host."
 
       # A node that stays in standby, such as one that only votes, does not silence this rule for more than a day.
       - alert: RelevoNoTakeover

@@ -20,6 +20,7 @@ void judge_cluster(const Input& input, const scheduler::ClusterState& cluster, F
 void judge_storage(const Hosts& hosts, const scheduler::ClusterState& cluster, Findings& out);
 void judge_fencing(const Input& input, const scheduler::ClusterState& cluster, Findings& out);
 void judge_configuration(const Input& input, const scheduler::ClusterState& cluster, Findings& out);
+void judge_witness(const Input& input, Findings& out);
 void judge_dlm(const Input& input, const scheduler::ClusterState& cluster, Findings& out);
 
 }  // namespace relevo::doctor

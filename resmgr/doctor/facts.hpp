@@ -121,6 +121,14 @@ struct Denials {
   std::string last{};  ///< the program, the permissions and the target of the latest one
 };
 
+/// A node's view of the witness.
+struct WitnessFacts {
+  std::string state{}, trouble{};  ///< empty unless the membership daemon reports a witness
+  std::int64_t checked_ms_ago = 0;
+  UserMessage credentials_error{};
+  std::int64_t token_expiry = 0;  ///< of a SAS token, in seconds since 1970; 0 if unknown
+};
+
 /// Everything that one host reports.
 struct HostFacts {
   UserMessage error;  ///< why the host did not report; the other members are then empty
@@ -137,6 +145,7 @@ struct HostFacts {
   std::optional<takeover::Listeners> listeners;        ///< the same
   std::optional<Denials> denials;                      ///< the same
   Firewall firewall;
+  WitnessFacts witness{};
   std::map<std::string, FirewallFacts> service_firewalls{};  ///< by the resource of a service's unit
 };
 

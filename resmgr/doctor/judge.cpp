@@ -7,6 +7,7 @@
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/reachability.hpp"
 #include "common/message/codes/readiness.hpp"
+#include "common/message/codes/witness_report.hpp"
 #include "resmgr/doctor/areas.hpp"
 #include "resmgr/model/secret.hpp"
 
@@ -36,6 +37,7 @@ constexpr Check all_checks[] = {
     {"cluster.resources", msg::doctor::pass_cluster_resources},
     {"cluster.failures", msg::doctor::pass_cluster_failures},
     {"cluster.watchdog", msg::doctor::pass_cluster_watchdog},
+    {"cluster.witness", msg::witness_report::pass},
     {"cluster.warnings", msg::doctor::pass_cluster_warnings},
     {"takeover.agent", msg::doctor::pass_agent},
     {"takeover.validate", msg::doctor::pass_validate},
@@ -77,13 +79,16 @@ UserMessage evidence_of_pass(const Hosts& hosts, const Check& check) {
 
 Finding finding_without_problems(const Input& input, const Check& check) {
   const bool needs_cib = !is_selected(check.id, "hosts") && !is_selected(check.id, "network");
-  const bool needs_hosts = !needs_cib || is_selected(check.id, "takeover") || is_selected(check.id, "storage");
+  const bool needs_hosts = !needs_cib || is_selected(check.id, "takeover") || is_selected(check.id, "storage") ||
+                           check.id == "cluster.witness";
   const bool needs_status =
       is_selected(check.id, "cluster") || check.id == "configuration.node-loss" || check.id == "configuration.timeouts";
   std::vector<std::string> silent;
   for (const auto& [name, host] : input.hosts)
     if (!host.error.empty()) silent.push_back(name);
   const std::string id(check.id);
+  if (id == "cluster.witness" && !(input.config && input.config->quorum.device.witness))
+    return {id, Grade::pass, "", "", msg::witness_report::absent(), {}};
   if (needs_hosts && !silent.empty())
     return {id, Grade::warn, "", "", msg::doctor::not_checked_on(join(silent, ", ")), msg::doctor::fix_not_checked()};
   if (!input.cib && !input.config && (needs_cib || id == "hosts.daemons" || id == "hosts.boot"))
@@ -128,6 +133,7 @@ Findings judge(const Input& input, std::string_view only) {
   }
   judge_hosts(reporting, problems);
   judge_network(reporting, problems);
+  judge_witness(input, problems);
   judge_takeover(reporting, problems);
   judge_starts(reporting, input.now.at, problems);
   if (input.cib) {

@@ -5,6 +5,7 @@
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/forecast.hpp"
 #include "common/message/codes/takeover.hpp"
+#include "common/message/codes/witness_report.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/doctor/areas.hpp"
 #include "resmgr/explain/verify.hpp"
@@ -29,7 +30,8 @@ void judge_node_loss(const Input& input, const scheduler::ClusterState& cluster,
     if (one.verdict != takeover::Verdict::blocked) continue;
     // The other causes can be intended, such as a resource that is restricted to one node.
     const bool is_fault = one.reason.is_any_of({msg::takeover::quorum_lost, msg::takeover::arbiter_missing,
-                                                msg::takeover::cannot_fence, msg::forecast::disks_lost});
+                                                msg::takeover::cannot_fence, msg::forecast::disks_lost,
+                                                msg::witness_report::not_ready, msg::witness_report::still_held});
     out.push_back({"configuration.node-loss", is_fault ? Grade::fail : Grade::warn, one.node, one.resource,
                    msg::doctor::no_failover(one.reason), msg::doctor::fix_node_loss(one.node)});
   }

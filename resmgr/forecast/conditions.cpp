@@ -1,4 +1,4 @@
-// Derives the state of the arbiter from the report of the membership daemon.
+// Derives the state of the quorum device from the report of the membership daemon.
 #include "resmgr/forecast/conditions.hpp"
 
 #include <utility>
@@ -13,7 +13,7 @@ Conditions Conditions::of_cluster(LocalTime now, model::Holds holds,
   Conditions conditions(now);
   conditions.holds = std::move(holds);
   conditions.config = std::move(config);
-  // With the arbiter's vote, the code is votes_with_arbiter.
+  // With the vote of an arbiter or a witness, the reason has another code.
   conditions.is_arbiter_missing = !quorum_reason.find(msg::quorum::votes).empty();
   conditions.quorum_reason = std::move(quorum_reason);
   conditions.failed_fences = std::move(failed_fences);

@@ -3,10 +3,13 @@
 
 #include <algorithm>
 
+#include "common/config/cluster_config.hpp"
 #include "common/message/codes/fencing.hpp"
 #include "common/message/codes/forecast.hpp"
 #include "common/message/codes/planner.hpp"
 #include "common/message/codes/takeover.hpp"
+#include "common/message/codes/witness.hpp"
+#include "common/message/codes/witness_report.hpp"
 #include "resmgr/forecast/forecast.hpp"
 #include "resmgr/scheduler/fence_devices/distrust.hpp"
 #include "resmgr/takeover/dependencies.hpp"
@@ -38,8 +41,9 @@ Serving serving_nodes(const scheduler::ClusterState& cluster, const scheduler::R
 
 class Assessment {
  public:
-  Assessment(const cib::Document& document, const scheduler::ClusterState& cluster)
+  Assessment(const cib::Document& document, const scheduler::ClusterState& cluster, const Conditions& conditions)
       : cluster_(cluster),
+        conditions_(conditions),
         dependencies_(cluster),
         checks_(cluster),
         distrusted_(fencer::distrusted_devices(document)) {}
@@ -88,6 +92,13 @@ class Assessment {
     return target;
   }
 
+  /// Returns why the quorum device would not vote for the survivors.
+  [[nodiscard]] UserMessage missing_vote(std::string_view lost) const {
+    if (!conditions_.config || !conditions_.config->quorum.device.witness) return msg::takeover::arbiter_missing(lost);
+    const bool is_held = !conditions_.quorum_reason.find(msg::witness::held_by).empty();
+    return is_held ? msg::witness_report::still_held(lost) : msg::witness_report::not_ready(lost);
+  }
+
   /// Returns why the resource would run nowhere, or would not be promoted.
   [[nodiscard]] UserMessage obstacle(NodeIndex lost, const Forecast& outcome, ResourceIndex index,
                                      bool is_promoted) const {
@@ -103,7 +114,7 @@ class Assessment {
     if (!has_other_node) return no_target;
     if (!outcome.has_quorum && cluster_.options.no_quorum != scheduler::QuorumPolicy::ignore &&
         needs != scheduler::Requires::nothing && (outcome.reset.empty() || outcome.unfenced.empty()))
-      return outcome.needs_arbiter ? msg::takeover::arbiter_missing(node.name) : msg::takeover::quorum_lost(node.name);
+      return outcome.needs_arbiter ? missing_vote(node.name) : msg::takeover::quorum_lost(node.name);
     if (!outcome.unfenced.empty() && needs >= scheduler::Requires::fencing) {
       const auto own = outcome.unfenced.find(std::string(node.name));
       const auto& [name, reason] = own == outcome.unfenced.end() ? *outcome.unfenced.begin() : *own;
@@ -147,6 +158,7 @@ class Assessment {
   }
 
   const scheduler::ClusterState& cluster_;
+  const Conditions& conditions_;
   takeover::Dependencies dependencies_;
   takeover::PublishedChecks checks_;
   std::vector<fencer::DeviceUse> distrusted_;
@@ -173,7 +185,7 @@ std::vector<Readiness> failovers(const cib::Document& document, const Conditions
   }
   if (is_too_large) return all;
 
-  const Assessment assessment(document, cluster);
+  const Assessment assessment(document, cluster, conditions);
   Answers worst;
   for (const auto node : nodes) {
     const auto outcome =
@@ -201,6 +213,8 @@ std::vector<UserMessage> check_warnings(const std::vector<Readiness>& all) {
   if (const auto failed = count(msg::takeover::check_failed); failed != 0)
     warnings.push_back(msg::takeover::status_warning(failed));
   if (count(msg::takeover::arbiter_missing) != 0) warnings.push_back(msg::takeover::arbiter_warning());
+  if (count(msg::witness_report::not_ready) + count(msg::witness_report::still_held) != 0)
+    warnings.push_back(msg::witness_report::warning());
   if (count(msg::forecast::disks_lost) != 0) warnings.push_back(msg::forecast::disks_warning());
   return warnings;
 }

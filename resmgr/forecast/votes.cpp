@@ -6,6 +6,7 @@
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/message/codes/quorum.hpp"
+#include "common/message/codes/witness.hpp"
 #include "common/xml/tree.hpp"
 #include "membership/quorum/configured.hpp"
 #include "resmgr/cib/node_membership.hpp"
@@ -28,7 +29,7 @@ Members members_of(const cib::Document& document) {
 VoteCounts vote_counts_in(const UserMessage& quorum_reason) {
   for (const auto code : std::initializer_list<MessageId>{msg::quorum::votes, msg::quorum::votes_with_arbiter,
                                                           msg::quorum::votes_two_node, msg::quorum::votes_after_split,
-                                                          msg::quorum::waiting_for_all})
+                                                          msg::quorum::waiting_for_all, msg::witness::votes})
     if (const auto votes = quorum_reason.find(code); !votes.empty()) {
       const auto count = [&](std::string_view name) { return parse_int(votes.argument(name).text()).value_or(0); };
       return {count("votes"), count("expected"), count("needed")};
@@ -39,7 +40,8 @@ VoteCounts vote_counts_in(const UserMessage& quorum_reason) {
 QuorumRule::QuorumRule(const cib::Document& document, const Conditions& conditions)
     : current_(members_of(document)),
       is_quorate_(parse_bool(xml::attribute_or(document.root(), "have-quorum")).value_or(false)),
-      has_arbiter_vote_(!conditions.is_arbiter_missing) {
+      has_arbiter_vote_(!conditions.is_arbiter_missing),
+      witness_holder_(conditions.quorum_reason.find(msg::witness::held_by).argument("node").text()) {
   const auto reported = vote_counts_in(conditions.quorum_reason);
   if (conditions.config) {
     options_ = quorum::effective(quorum::options_from(*conditions.config));
@@ -91,7 +93,7 @@ quorum::Presence QuorumRule::presence(const Members& members, bool with_arbiter)
 
 bool QuorumRule::has_quorum(const Members& members, bool with_arbiter) const {
   if (members.empty()) return false;
-  // The CIB is the better witness of the present, for example if it comes from a file without cluster.conf.
+  // The CIB is the better record of the present, for example if it comes from a file without cluster.conf.
   if (with_arbiter == has_arbiter_vote_) {
     if (is_quorate_ && std::ranges::includes(members, current_)) return true;
     if (!is_quorate_ && std::ranges::includes(current_, members)) return false;

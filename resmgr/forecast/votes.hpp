@@ -32,7 +32,9 @@ class QuorumRule {
   QuorumRule(const cib::Document& document, const Conditions& conditions);
 
   /// Returns whether the nodes would have quorum. It assumes that a voting quorum device keeps voting for them.
-  [[nodiscard]] bool has_quorum(const Members& members) const { return has_quorum(members, has_arbiter_vote_); }
+  [[nodiscard]] bool has_quorum(const Members& members) const {
+    return has_quorum(members, witness_holder_.empty() ? has_arbiter_vote_ : members.contains(witness_holder_));
+  }
   /// Returns whether only the vote of the quorum device is missing.
   [[nodiscard]] bool needs_arbiter(const Members& members) const {
     return !has_quorum(members) && has_quorum(members, true);
@@ -54,6 +56,7 @@ class QuorumRule {
   Members unlisted_;  ///< nodes that vote although the CIB shows them as offline
   bool is_quorate_;
   bool has_arbiter_vote_;
+  std::string witness_holder_;  ///< this node keeps the vote of a witness, and its peer cannot claim it
   bool waits_for_all_ = false;
 };
 

@@ -15,6 +15,7 @@
 #include "common/message/codes/rollback.hpp"
 #include "common/message/codes/quorum.hpp"
 #include "common/message/codes/status.hpp"
+#include "common/message/codes/witness.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/notices.hpp"
@@ -121,7 +122,10 @@ const resmgr::Fence* current_failure(const std::vector<resmgr::Fence>& fences, s
 /// A node that has to be switched off first, and why that has not happened. One that is being fenced is no trouble yet.
 void put_unfenced(ClusterView& cluster, const cib::Document& document, const ClusterState& facts) {
   // The quorum reason then names the next command, and nothing can be fenced before it.
-  if (!typed_quorum_reason(cluster.quorum_reason).find(msg::quorum::waiting_for_all).empty()) return;
+  const auto reason = typed_quorum_reason(cluster.quorum_reason);
+  for (const auto code : std::initializer_list<MessageId>{msg::quorum::waiting_for_all, msg::witness::peer_has_claimed,
+                                                          msg::witness::cannot_claim, msg::witness::no_record})
+    if (!reason.find(code).empty()) return;
   for (const auto& node : facts.nodes) {
     if (!node.unclean) continue;
     const auto* last = current_failure(cluster.fences, node.name);

@@ -6,6 +6,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/command.hpp"
 #include "common/message/codes/general.hpp"
+#include "common/message/codes/witness_report.hpp"
 
 namespace relevo::cli::membership_view {
 namespace {
@@ -30,8 +31,21 @@ Advice about_arbiter(const Json& quorum) {
           msg::command::arbiter_unreachable_action()};
 }
 
+/// Without quorum, the reason already names the cause and the next command.
+void about_witness(const Json& report, const Json& quorum, std::vector<Advice>& out) {
+  namespace text = msg::witness_report;
+  if (!quorum.value("quorate", false))
+    return out.push_back({msg::command::no_quorum(quorum.value("reason", std::string())), text::advice_action()});
+  for (const auto& node : report.value("nodes", Json::array())) {
+    const auto* key = node.value("id", 0U) == report.value("node_id", 0U) ? "trouble" : "peer_trouble";
+    if (const auto trouble = quorum.at("witness").value(key, std::string()); !trouble.empty())
+      out.push_back({text::notice(node.value("name", std::string()), trouble), text::advice_action()});
+  }
+}
+
 void about_quorum(const Json& report, std::vector<Advice>& out) {
   const auto quorum = report.value("quorum", Json::object());
+  if (quorum.contains("witness")) return about_witness(report, quorum, out);
   if (!quorum.value("quorate", false)) {
     const auto why = quorum.contains("reason") ? verbatim(quorum.value("reason", std::string()))
                                                : msg::command::no_quorum_default_reason();

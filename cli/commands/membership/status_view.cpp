@@ -32,7 +32,10 @@ std::string quorum_part(const Json& report) {
   auto out = fmt::format("Quorum    {}: {} of {} votes, {} needed\n", q.value("quorate", false) ? "yes" : "NO", number(q, "total_votes"),
                          number(q, "expected_votes"), number(q, needs_all ? "expected_votes" : "quorum"));
   if (!text(q, "reason").empty()) out += fmt::format("          {}\n", text(q, "reason"));
-  if (q.value("device_configured", false))
+  if (const auto witness = q.find("witness"); witness != q.end())
+    out += fmt::format("Witness   {} ({} {})\n", text(*witness, "state"), text(*witness, "type"),
+                       text(*witness, "location"));
+  else if (q.value("device_configured", false))
     out += fmt::format("Arbiter   {}, {} (votes: {})\n", q.value("device_alive", false) ? "connected" : "NOT CONNECTED",
                        q.value("device_vote", false) ? "voting for this partition" : "not voting for this partition",
                        number(q, "device_votes"));

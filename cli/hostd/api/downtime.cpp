@@ -82,7 +82,10 @@ class DowntimeEstimator {
     if (const auto& settings = conditions_.config) {
       const auto& grace = settings->totem.failure_grace;
       wait += config::detection_time(settings->totem);
-      if (cluster_.options.fencing || grace.without_fencing) wait += grace.after_detection;
+      const bool has_grace = cluster_.options.fencing || grace.without_fencing;
+      // The winner of a claim starts nothing while its peer can still be in doubt; see docs/internals/witness.md.
+      const Duration doubt = settings->quorum.device.witness ? 1s + settings->totem.link_timeout : Duration();
+      wait += std::max(has_grace ? grace.after_detection : Duration(), doubt);
     }
     return {Milliseconds(to_ms(wait)), {}, conditions_.config != nullptr};
   }

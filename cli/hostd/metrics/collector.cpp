@@ -9,9 +9,11 @@
 
 #include "cli/hostd/api/state_serializer.hpp"
 #include "cli/hostd/metrics/render/render.hpp"
+#include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/quorum.hpp"
+#include "common/message/codes/witness.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/status/conditions.hpp"
 #include "resmgr/status/membership_settings.hpp"
@@ -34,13 +36,17 @@ std::optional<WallTime> last_change_of(const cib::Document& cib) {
   return WallTime{::timegm(&time)};
 }
 
-/// Replaces the votes of the cached snapshot, because the loss of the arbiter does not change the CIB.
+/// Replaces the votes of the cached snapshot, because the loss of the quorum device does not change the CIB.
 void update_votes(forecast::Conditions& conditions, const Scrape& scrape) {
   const auto quorum = object_of(object_of(scrape.host, "membership"), "quorum");
   conditions.is_arbiter_missing = !resmgr::flag_of(quorum, "device_vote");
   conditions.quorum_reason =
       msg::quorum::votes(resmgr::number_of(quorum, "total_votes"), resmgr::number_of(quorum, "expected_votes"),
                          resmgr::number_of(quorum, "quorum"));
+  if (!conditions.config) return;
+  for (const auto& node : conditions.config->nodes)
+    if (node.id.value == resmgr::number_of(object_of(quorum, "witness"), "holder"))
+      conditions.quorum_reason = join_messages({conditions.quorum_reason, msg::witness::held_by(node.name)}, "; ");
 }
 
 }  // namespace

@@ -82,6 +82,7 @@ SELECTION = {
     "verify": """*_conflict order_cycle cycle_* resource_unplaceable node_banned node_without_capacity quorum_ignored
                  fencing_with_fast_timers property_with_rule legacy_vip_properties""",
     "vip": "invalid_check",
+    "witness_report": "* !advice_*",
 }
 
 

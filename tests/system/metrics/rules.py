@@ -30,6 +30,8 @@ CASES: list[tuple[str, int, Series]] = [
     ("LinkDown", 60, {"relevo_link_up": OFF}),
     ("ResourceFailed", 60, {"relevo_resource_failed": ON}),
     ("ResourceCrashLoop", 0, {"relevo_resource_failures_total": (0, 4, 7), "relevo_resource_failures_total@b": (0, 4, 7)}),
+    ("WitnessProblem", 60, {"relevo_witness_problem": ON}),
+    ("WitnessSuspended", 0, {"relevo_witness_suspended": ON, "relevo_witness_problem": ON}),
     ("SbdDiskLost", 30, {"relevo_sbd_disks_lost": ON}),
     ("StandbyNodeOffline", DAY, {"relevo_node_online": OFF, "relevo_quorate": ALWAYS, "relevo_node_standby": ALWAYS}),
     ("NoTakeover", 600, {"relevo_resource_takeover_ready": OFF}),

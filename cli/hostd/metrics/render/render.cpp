@@ -27,12 +27,25 @@ std::size_t tolerated_failures(const nlohmann::json& quorum) {
   return count;
 }
 
+void write_witness_series(Writer& out, const nlohmann::json& witness) {
+  if (!witness.is_object()) return;
+  const auto state = label_in(witness, "state");
+  out.gauge("witness_ready", "Whether either node could claim the witness's vote.").add({}, state == "ready");
+  out.gauge("witness_holding", "Whether this node holds the witness's vote.").add({}, state == "holding");
+  out.gauge("witness_problem", "Whether this node has a problem with the witness.")
+      .add({}, !label_in(witness, "trouble").empty());
+  out.gauge("witness_suspended", "Whether claims are suspended because the store accepted a record twice.")
+      .add({}, state == "suspended");
+  out.gauge("witness_claim_seconds", "Expected duration of a claim.").add({}, number_in(witness, "claim_ms") / 1000);
+}
+
 void write_membership_series(Writer& out, const nlohmann::json& host) {
   const auto& report = member(host, "membership");
   const auto& quorum = member(report, "quorum");
   out.gauge("quorate", "Whether the partition of this host has quorum.").add({}, number_in(quorum, "quorate"));
   out.gauge("tolerated_failures", "Number of nodes that can fail without a loss of quorum.")
       .add({}, tolerated_failures(quorum));
+  write_witness_series(out, member(quorum, "witness"));
   out.gauge("link_up", "Whether the link to the peer works.");
   for (const auto& peer : member(report, "peers"))
     for (const auto& link : member(peer, "links"))

@@ -410,6 +410,27 @@ TEST_CASE("two nodes need different or random fence delays") {
   CHECK(with({{"pcmk_delay_max", "5s"}}) == Grade::pass);
 }
 
+TEST_CASE("the witness is judged by its last cycle and by its credentials") {
+  const Cluster cluster(2, primitive("a"));
+  config::ClusterConfig config;
+  config.quorum.device.witness.emplace();
+  const auto grade = [&](const WitnessFacts& facts) {
+    Hosts hosts;
+    hosts["n1"].witness = facts;
+    return overall_grade(judge({hosts, cluster.document.clone(), true, config, {}, now}, "cluster.witness"));
+  };
+  constexpr std::int64_t day = 86'400;
+  CHECK(grade({.state = "ready", .checked_ms_ago = 300'000, .token_expiry = now.at.seconds + 31 * day}) == Grade::pass);
+  CHECK(grade({.state = "ready", .checked_ms_ago = 400'000}) == Grade::warn);
+  CHECK(grade({.state = "ready", .token_expiry = now.at.seconds + 29 * day}) == Grade::warn);
+  CHECK(grade({.state = "ready", .token_expiry = now.at.seconds}) == Grade::fail);
+  CHECK(grade({"ready", "slow"}) == Grade::warn);
+  CHECK(grade({"holding"}) == Grade::warn);
+  CHECK(grade({"stale"}) == Grade::fail);
+  CHECK(grade({"suspended", "ignored"}) == Grade::fail);
+  CHECK(grade({.credentials_error = verbatim("missing")}) == Grade::fail);
+}
+
 TEST_CASE("missing facts never count as a pass") {
   const Cluster cluster(2, primitive("a"));
   Hosts hosts;

@@ -5,6 +5,8 @@
 #include "common/message/codes/forecast.hpp"
 #include "common/message/codes/quorum.hpp"
 #include "common/message/codes/takeover.hpp"
+#include "common/message/codes/witness.hpp"
+#include "common/message/codes/witness_report.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/forecast/effects.hpp"
@@ -125,6 +127,23 @@ TEST_CASE("forecast: votes are counted as the membership daemon counts them") {
   SECTION("a tie breaker") { cluster.config->quorum.auto_tie_breaker = true; }
   SECTION("an arbiter") { cluster.config->quorum.device.configured = true; }
   CHECK(cluster.what_if(half_fails).has_quorum);
+}
+
+TEST_CASE("forecast: with a witness, the survivor must hold the vote or be able to claim it") {
+  TestCluster cluster(2, service("a"));
+  cluster.config->quorum.two_node = false;
+  cluster.config->quorum.device.configured = true;
+  cluster.config->quorum.device.witness.emplace();
+  const auto answer = [&](const UserMessage& votes, const UserMessage& holder = {}) {
+    const auto reason = msg::quorum::quorate(join_messages({votes, holder}, "; "));
+    return assess(cluster.document, Conditions::of_cluster(today, {}, cluster.config, reason, {})).at(0);
+  };
+  const auto two_votes = msg::quorum::votes(2, 3, 2);
+  CHECK(answer(msg::witness::votes(3, 3, 2)).target == "n2");
+  CHECK(answer(two_votes).reason == msg::witness_report::not_ready("n1"));
+  CHECK(answer(two_votes, msg::witness::held_by("n1")).reason == msg::witness_report::still_held("n1"));
+  CHECK(answer(two_votes, msg::witness::held_by("n2")).target == "n2");
+  CHECK(check_warnings({answer(two_votes)}) == std::vector{msg::witness_report::warning()});
 }
 
 TEST_CASE("forecast: lowered expected votes and a node without a resource manager count") {

@@ -72,6 +72,16 @@ TEST_CASE("membership status: why the arbiter gives no vote is told in the daemo
   CHECK_FALSE(has(first().action.text(), "TCP 5403"));
 }
 
+TEST_CASE("membership status: a witness is never called an arbiter", "[tools]") {
+  auto report = test::report();
+  report["quorum"]["device_configured"] = true;
+  report["quorum"]["witness"] = {{"type", "directory"}, {"location", "/w"}, {"state", "unavailable"}, {"trouble", "gone"}};
+  const auto screen = status_text(report, {}).value();
+  CHECK(has(screen, "Witness   unavailable (directory /w)"));
+  CHECK(has(screen, "has a problem with the witness: gone"));
+  CHECK_FALSE(has(screen, "rbiter"));
+}
+
 TEST_CASE("membership links: a row a link, with its state and numbers", "[tools]") {
   const auto rows = link_rows(test::report()).value();
   REQUIRE(rows.size() == 4);

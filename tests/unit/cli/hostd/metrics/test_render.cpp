@@ -165,6 +165,14 @@ TEST_CASE("An unchecked takeover counts as ready, and has a series of its own") 
   CHECK(value_of(scrape, "resource_takeover_unchecked", "B") == "0");
 }
 
+TEST_CASE("Only a cluster with a witness has witness series") {
+  auto scrape = scrape_of("");
+  CHECK(render(scrape).find("witness") == std::string::npos);
+  scrape.host["membership"]["quorum"]["witness"] = {{"state", "suspended"}, {"trouble", "ignored"}};
+  for (const auto* line : {R"(ready{cluster="c"} 0)", R"(problem{cluster="c"} 1)", R"(suspended{cluster="c"} 1)"})
+    CHECK(render(scrape).find(std::string("relevo_witness_") + line) != std::string::npos);
+}
+
 TEST_CASE("An SBD disk is lost if the membership daemon cannot use it or its header cannot be read") {
   const auto lost = [](const std::string& usable, const nlohmann::json& header) {
     auto scrape = scrape_of("");
