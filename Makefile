@@ -127,7 +127,7 @@ check-platforms: deps-platforms
 	@tests/platforms/run $(SUITES)
 
 # The installed programs do not need the checkout. An existing PAM file is kept.
-# If relevo-hostd.service was linked with `systemctl link`, the unit of its helper is linked too. So is the unit that relevo-resmgrd requires.
+# If relevo-hostd.service was linked with `systemctl link`, the unit of its helper is linked too. So are the units that the two cluster daemons need.
 install: programs
 	@cmake --install $(BUILD) --prefix $(PREFIX) --strip >/dev/null
 	@cp $(BUILD)/install_manifest.txt $(DESTDIR)$(PREFIX)/lib/relevo/
@@ -135,7 +135,7 @@ install: programs
 	  if [ /etc/systemd/system/relevo-hostd.service -ef $(PREFIX)/lib/systemd/system/relevo-hostd.service ]; then \
 	    systemctl link $(PREFIX)/lib/systemd/system/relevo-hostd-helper.service; fi; \
 	  if [ /etc/systemd/system/relevo-resmgrd.service -ef $(PREFIX)/lib/systemd/system/relevo-resmgrd.service ]; then \
-	    systemctl link $(PREFIX)/lib/systemd/system/relevo-stop-propagation.service; fi; \
+	    systemctl link $(PREFIX)/lib/systemd/system/relevo-stop-propagation.service $(PREFIX)/lib/systemd/system/relevo-witness*; fi; \
 	  $(PREFIX)/lib/relevo/setup-host; \
 	fi
 	@if [ -z "$(DESTDIR)" ] && dpkg-query -W -f='$${Status}' relevo 2>/dev/null | grep -q 'ok installed'; then \

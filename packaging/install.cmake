@@ -3,7 +3,7 @@
 include(GNUInstallDirs)
 
 install(TARGETS relevo RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
-set(daemons relevo-membershipd relevo-resmgrd relevo-arbiter relevo-hostd)
+set(daemons relevo-membershipd relevo-resmgrd relevo-arbiter relevo-hostd relevo-witness)
 install(TARGETS ${daemons} RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(TARGETS agent_heartbeat_IPaddr2 agent_heartbeat_Dummy RUNTIME DESTINATION lib/relevo/ocf/resource.d/heartbeat)
 install(TARGETS agent_pacemaker_Dummy RUNTIME DESTINATION lib/relevo/ocf/resource.d/pacemaker)

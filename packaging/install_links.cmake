@@ -13,9 +13,11 @@ endforeach()
 set(BINDIR "${CMAKE_INSTALL_PREFIX}/${bindir}")
 set(SBINDIR "${CMAKE_INSTALL_PREFIX}/${sbindir}")
 set(DOCDIR "${CMAKE_INSTALL_PREFIX}/${docdir}")
-foreach(unit relevo-membershipd relevo-resmgrd relevo-stop-propagation relevo-hostd relevo-hostd-helper relevo-arbiter)
-  configure_file("${units}/${unit}.service.in" "${root}/lib/systemd/system/${unit}.service" @ONLY)
-  list(APPEND CMAKE_INSTALL_MANIFEST_FILES "${CMAKE_INSTALL_PREFIX}/lib/systemd/system/${unit}.service")
+set(services relevo-membershipd relevo-resmgrd relevo-stop-propagation relevo-hostd relevo-hostd-helper relevo-arbiter relevo-witness@)
+list(TRANSFORM services APPEND .service)
+foreach(unit IN LISTS services ITEMS relevo-witness.socket)
+  configure_file("${units}/${unit}.in" "${root}/lib/systemd/system/${unit}" @ONLY)
+  list(APPEND CMAKE_INSTALL_MANIFEST_FILES "${CMAKE_INSTALL_PREFIX}/lib/systemd/system/${unit}")
 endforeach()
 
 foreach(shell IN ITEMS bash:bash-completion/completions/relevo fish:fish/vendor_completions.d/relevo.fish)
@@ -29,7 +31,7 @@ foreach(shell IN ITEMS bash:bash-completion/completions/relevo fish:fish/vendor_
 endforeach()
 
 # Generate the manual pages from the --help output of the programs.
-set(daemons relevo-membershipd relevo-resmgrd relevo-hostd relevo-arbiter)
+set(daemons relevo-membershipd relevo-resmgrd relevo-hostd relevo-arbiter relevo-witness)
 list(TRANSFORM daemons PREPEND "${root}/${sbindir}/" OUTPUT_VARIABLE programs)
 set(write_page python3 "${units}/../manual_page.py" "${root}/share/man")
 execute_process(COMMAND ${write_page} 1 "${root}/${bindir}/relevo" COMMAND_ERROR_IS_FATAL ANY)

@@ -127,6 +127,11 @@ Status write_units() {
     }
     if (auto done = write_unit(name + ".d/lab.conf", drop_in); !done) return done;
   }
+  for (const auto* name : {"relevo-witness.socket", "relevo-witness@.service"}) {
+    const auto text = unit_text(name);
+    if (!text) return pass(text.error());
+    if (auto done = write_unit(name, *text); !done) return done;
+  }
   fs::create_directories(std::string(units) + "multi-user.target.wants", error);
   fs::create_symlink("../relevo-hostd.service", std::string(units) + "multi-user.target.wants/relevo-hostd.service",
                      error);

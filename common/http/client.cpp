@@ -5,6 +5,7 @@
 #include <dlfcn.h>
 
 #include <algorithm>
+#include <array>
 #include <memory>
 
 #include "common/base/text.hpp"
@@ -16,6 +17,7 @@ namespace {
 struct Curl {
   decltype(&curl_easy_init) init = nullptr;
   decltype(&curl_easy_cleanup) cleanup = nullptr;
+  decltype(&curl_easy_reset) reset = nullptr;
   decltype(&curl_easy_setopt) set_option = nullptr;
   decltype(&curl_easy_perform) perform = nullptr;
   decltype(&curl_easy_getinfo) get_info = nullptr;
@@ -34,10 +36,11 @@ Result<Curl> load_curl() {
   Curl curl;
   decltype(&curl_global_init) global_init = nullptr;
   if (load(curl.init, "curl_easy_init") && load(curl.cleanup, "curl_easy_cleanup") &&
-      load(curl.set_option, "curl_easy_setopt") && load(curl.perform, "curl_easy_perform") &&
-      load(curl.get_info, "curl_easy_getinfo") && load(curl.error_text, "curl_easy_strerror") &&
-      load(curl.append, "curl_slist_append") && load(curl.free_list, "curl_slist_free_all") &&
-      load(global_init, "curl_global_init") && global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK)
+      load(curl.reset, "curl_easy_reset") && load(curl.set_option, "curl_easy_setopt") &&
+      load(curl.perform, "curl_easy_perform") && load(curl.get_info, "curl_easy_getinfo") &&
+      load(curl.error_text, "curl_easy_strerror") && load(curl.append, "curl_slist_append") &&
+      load(curl.free_list, "curl_slist_free_all") && load(global_init, "curl_global_init") &&
+      global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK)
     return curl;
   return fail(ErrorKind::unsupported, msg::http_client::library_unusable());
 }
@@ -46,6 +49,7 @@ struct Transfer {
   Reply reply;
   std::size_t limit = 0;
   std::size_t received = 0;
+  std::array<char, CURL_ERROR_SIZE> error{};
 };
 
 std::size_t receive_body(char* data, std::size_t /*one*/, std::size_t size, void* context) {
@@ -101,6 +105,7 @@ bool configure(const Curl& curl, CURL* handle, const Request& request, curl_slis
   set(CURLOPT_CUSTOMREQUEST, request.method.c_str());
   set(CURLOPT_HTTPHEADER, headers);
   set(CURLOPT_USERAGENT, "relevo");
+  set(CURLOPT_ERRORBUFFER, transfer.error.data());
   set(CURLOPT_NOSIGNAL, 1L);
   set(CURLOPT_TIMEOUT_MS, std::max<long>(request.timeout.count(), 1));  // 0 would mean no limit
   set(CURLOPT_WRITEFUNCTION, &receive_body);
@@ -119,7 +124,12 @@ bool configure(const Curl& curl, CURL* handle, const Request& request, curl_slis
 }  // namespace
 
 Result<Reply> send(const Request& request) {
-  const auto url = without_credentials(request.url);
+  Session session;
+  return send(request, session);
+}
+
+Result<Reply> send(const Request& request, Session& session) {
+  const auto url = without_credentials(request.label.empty() ? request.url : request.label);
   if (!request.url.starts_with("https://") && !(request.allow_plain_http && request.url.starts_with("http://")))
     return fail(ErrorKind::invalid, msg::http_client::https_required(url));
   static const auto curl = load_curl();
@@ -136,12 +146,18 @@ Result<Reply> send(const Request& request) {
     has_headers = has_headers && curl->append(headers.get(), line.c_str()) != nullptr;
   }
   Transfer transfer{.reply = {}, .limit = request.reply_limit};
-  const std::unique_ptr<CURL, decltype(Curl::cleanup)> handle(curl->init(), curl->cleanup);
+  if (!session) session = Session(curl->init(), curl->cleanup);
+  // The options point to local variables. Resetting them keeps the connection.
+  const std::unique_ptr<CURL, decltype(Curl::reset)> handle(session.get(), curl->reset);
   if (!has_headers || !handle || !configure(*curl, handle.get(), request, headers.get(), transfer))
     return fail(ErrorKind::unsupported, msg::http_client::library_unusable());
 
   const auto code = curl->perform(handle.get());
   if (transfer.received > transfer.limit) return fail(msg::http_client::reply_too_large(url, transfer.limit));
+  if (code == CURLE_PEER_FAILED_VERIFICATION || code == CURLE_SSL_CACERT_BADFILE) {
+    const auto* cause = code == CURLE_PEER_FAILED_VERIFICATION ? transfer.error.data() : curl->error_text(code);
+    return fail(error_kind(code), msg::http_client::certificate_rejected(url, cause));
+  }
   if (code != CURLE_OK) return fail(error_kind(code), msg::http_client::request_failed(url, curl->error_text(code)));
   long status = 0;
   curl->get_info(handle.get(), CURLINFO_RESPONSE_CODE, &status);

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <cstddef>
 #include <map>
+#include <memory>
 #include <string>
 
 #include "common/base/result.hpp"
@@ -21,6 +22,7 @@ struct Request {
   std::size_t reply_limit = 8U << 20;         ///< in bytes, for the headers and the body together
   std::string ca_file;                        ///< empty: the certificates of the system
   bool allow_plain_http = false;              ///< Set this only for a URL that the user gave.
+  std::string label{};                        ///< replaces the URL in errors
 };
 
 /// A reply with any status. A server can echo a credential, so remove secrets from any part that you print.
@@ -35,5 +37,10 @@ struct Reply {
 /// After `unsupported` (no libcurl), `invalid` or `not_connected`, nothing was sent. After `timeout` or `failed`, the
 /// request may have been applied. An error contains no header value, and neither the password nor the query of the URL.
 Result<Reply> send(const Request& request);
+
+/// Keeps a connection open between requests. Only one thread may use it at a time.
+using Session = std::shared_ptr<void>;
+/// Sends a request over the connection of `session`, which may be empty.
+Result<Reply> send(const Request& request, Session& session);
 
 }  // namespace relevo::http

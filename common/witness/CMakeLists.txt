@@ -1,1 +1,1 @@
-relevo_library(common_witness PURE DEPS relevo_common_base)
+relevo_library(common_witness PURE DEPS relevo_common_base relevo_common_config)

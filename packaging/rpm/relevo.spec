@@ -183,12 +183,15 @@ cp %{compat_units}/*.service %{unit_directory} || :
 %{_bindir}/relevo
 %{_sbindir}/relevo-membershipd
 %{_sbindir}/relevo-resmgrd
+%{_sbindir}/relevo-witness
 %{_exec_prefix}/lib/relevo
 %{_exec_prefix}/lib/firewalld/services/relevo.xml
 %{systemd_directory}/system-preset/85-relevo.preset
 %{unit_directory}/relevo-membershipd.service
 %{unit_directory}/relevo-resmgrd.service
 %{unit_directory}/relevo-stop-propagation.service
+%{unit_directory}/relevo-witness.socket
+%{unit_directory}/relevo-witness@.service
 %{users_directory}/relevo.conf
 %{systemd_directory}/catalog/relevo.catalog
 %{_datadir}/bash-completion/completions/relevo
@@ -197,6 +200,7 @@ cp %{compat_units}/*.service %{unit_directory} || :
 %{_mandir}/man5/cluster.conf.5*
 %{_mandir}/man8/relevo-membershipd.8*
 %{_mandir}/man8/relevo-resmgrd.8*
+%{_mandir}/man8/relevo-witness.8*
 
 %files hostd
 %license LICENSE

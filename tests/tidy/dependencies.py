@@ -69,7 +69,8 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "common/systemd": ["common/base", "common/io"],
     "common/sbd": ["common/base"],
     "common/sbd/io": ["common/base", "common/io", "common/sbd"],
-    "common/witness": ["common/base"],
+    "common/witness": ["common/base", "common/config"],
+    "common/witness/client": ["common/base", "common/io", "common/witness"],
     "common/watchdog": ["common/base", "common/config"],
     "common/watchdog/io": ["common/base", "common/io", "common/watchdog"],
     "membership/wire": [*PURE_COMMON, GROUP_TYPES],
@@ -89,6 +90,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "membership/daemon": [*COMMON, *MEMBERSHIP_CORES, "membership/stack", "membership/client", "membership/watchdog/host"],
     "membership/corosync": [*PURE_COMMON, GROUP_TYPES],
     "membership/corosync/libraries": [*COMMON, GROUP_TYPES, "membership/corosync"],
+    "membership/witnessd": [*COMMON, "common/http"],
     "membership/arbiterd": [*COMMON, "membership/arbiter"],
     # Model
     "resmgr/model": PURE_COMMON,

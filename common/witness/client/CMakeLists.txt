@@ -1,0 +1,1 @@
+relevo_library(common_witness_client SHELL DEPS relevo_common_witness relevo_common_io)

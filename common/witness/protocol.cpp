@@ -1,0 +1,64 @@
+// The format of the packets.
+#include "common/witness/protocol.hpp"
+
+#include <algorithm>
+
+#include "common/message/codec.hpp"
+
+namespace relevo::witness {
+namespace {
+
+bool is_object_name(const std::string& name) {
+  return name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-/") == std::string::npos &&
+         std::ranges::count(name, '/') == 1 && name.front() != '/' && name.back() != '/';
+}
+
+}  // namespace
+
+Bytes encode(const Job& job) {
+  const auto& [store, request] = job;
+  Writer out;
+  out.u64(request.id);
+  out.u8(static_cast<std::uint8_t>(request.kind));
+  for (const auto* text :
+       {&request.name, &request.body, &store.config.type, &store.config.location, &store.config.region})
+    out.text(*text);
+  for (const auto* file : {&store.credentials, &store.ca}) {
+    out.boolean(file->has_value());
+    if (*file) out.text(**file);
+  }
+  out.boolean(store.new_connection);
+  return out.take();
+}
+
+Bytes encode(const Answer& answer) {
+  Writer out;
+  out.u64(answer.id);
+  out.u8(static_cast<std::uint8_t>(answer.kind));
+  out.text(answer.body);
+  out.text(answer.error.text());
+  out.text(encode_message(answer.error));
+  return out.take();
+}
+
+std::optional<Job> decode_job(BytesView bytes) {
+  Reader in(bytes);
+  Job job;
+  job.request = {in.u64(), static_cast<Request::Kind>(in.u8()), in.text(), in.text(longest_object)};
+  job.store.config = {in.text(), in.text(), in.text()};
+  for (auto* file : {&job.store.credentials, &job.store.ca})
+    if (in.boolean()) *file = in.text();
+  job.store.new_connection = in.boolean();
+  if (!in.ok() || job.request.kind > Request::Kind::remove || !is_object_name(job.request.name)) return std::nullopt;
+  return job;
+}
+
+std::optional<Answer> decode_answer(BytesView bytes) {
+  Reader in(bytes);
+  Answer answer{in.u64(), static_cast<Answer::Kind>(in.u8()), in.text(longest_object)};
+  const auto text = in.text();
+  if (answer.kind == Answer::Kind::failed) answer.error = decode_message(in.text(), text);
+  return in.ok() && answer.kind <= Answer::Kind::failed ? std::optional(answer) : std::nullopt;
+}
+
+}  // namespace relevo::witness

@@ -1,0 +1,42 @@
+// Performs requests on an S3 bucket or an Azure container.
+#pragma once
+
+#include <atomic>
+#include <chrono>
+#include <mutex>
+#include <string>
+#include <vector>
+
+#include "common/http/client.hpp"
+#include "common/io/fd.hpp"
+#include "common/io/root.hpp"
+#include "common/witness/protocol.hpp"
+#include "membership/witnessd/cached_file.hpp"
+
+namespace relevo::witness {
+
+/// Any number of threads may use it at once.
+class Buckets {
+ public:
+  explicit Buckets(const io::Root& root);
+
+  /// Blocks for at most 7 s.
+  [[nodiscard]] Result<Answer> perform(const Job& job);
+
+ private:
+  struct Connection {
+    std::string ca;
+    io::Fd ca_copy{};  ///< in memory, because libcurl before 7.77 takes only a path
+    http::Session session{};
+    std::chrono::steady_clock::time_point used{};
+  };
+  Result<Connection> take_connection(const Store& store);
+  Result<Answer> exchange(const Job& job, const std::string& credentials, Connection& connection);
+
+  CachedFile credentials_, ca_;
+  std::atomic<std::int64_t> clock_offset_ = 0;  ///< the store's time minus this host's, in seconds
+  std::mutex mutex_;
+  std::vector<Connection> idle_;
+};
+
+}  // namespace relevo::witness

@@ -1,0 +1,69 @@
+// The text of an error is the same for every request, because it becomes a node attribute and an alert.
+#include "membership/witnessd/reply.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <ctime>
+
+#include "common/message/codes/witness_store.hpp"
+
+namespace relevo::witness {
+namespace {
+
+/// Returns a word from a header, or else from an element of the XML body.
+std::string word_in(const http::Reply& reply, const std::string& header, const std::string& tag) {
+  std::string word;
+  if (reply.headers.contains(header)) {
+    word = reply.headers.at(header);
+  } else if (const auto at = reply.body.find(tag); at != std::string::npos) {
+    word = reply.body.substr(at + tag.size(), 80);
+    word = word.substr(0, word.find('<'));
+  }
+  const bool is_word = std::ranges::all_of(word, [](unsigned char c) { return std::isalnum(c) != 0 || c == '-'; });
+  return is_word && word.size() < 64 ? word : std::string();
+}
+
+UserMessage cause_of(const config::WitnessConfig& store, const http::Reply& reply, const std::string& code) {
+  namespace text = msg::witness_store;
+  const auto status = std::to_string(reply.status) + (code.empty() ? "" : " " + code);
+  const auto region = word_in(reply, "x-amz-bucket-region", "<Region>");
+  if (code == "RequestTimeTooSkewed") return text::wrong_clock();
+  if (store.type == "s3" && !region.empty() && region != store.region) return text::other_region(region, store.region);
+  if (code == "AuthorizationHeaderMalformed" || code == "InvalidRegion") return text::wrong_region(store.region);
+  if (code == "InvalidAccessKeyId") return text::unknown_key();
+  if (code == "SignatureDoesNotMatch") return text::wrong_secret();
+  if (code == "ExpiredToken" || code == "InvalidToken") return text::session_expired();
+  if (reply.status == 404 || code == "InvalidBucketName") return text::no_bucket(store.location);
+  if (reply.status / 100 == 3) return text::redirected(store.location);
+  if (reply.status == 401 || reply.status == 403)
+    return store.type == "s3" ? text::key_denied(status) : text::sas_denied(status);
+  if (reply.status == 405 || reply.status == 501) return text::condition_unsupported(status);
+  return text::unexpected_status(store.location, status);
+}
+
+}  // namespace
+
+Answer interpret(const Job& job, const http::Reply& reply) {
+  const auto verb = job.request.kind;
+  if (reply.status / 100 == 2)
+    return {.kind = Answer::Kind::done,
+            .body = verb == Request::Kind::read ? reply.body.substr(0, longest_object) : ""};
+  const auto code = word_in(reply, "x-ms-error-code", "<Code>");
+  if (verb == Request::Kind::create && (reply.status == 412 || code == "BlobAlreadyExists"))
+    return {.kind = Answer::Kind::exists};
+  // A missing bucket is a failure. The nodes would otherwise take it for a damaged log.
+  const bool is_absent = reply.status == 404 && (code.empty() || code == "NoSuchKey" || code == "BlobNotFound");
+  if (is_absent && verb != Request::Kind::create)
+    return {.kind = verb == Request::Kind::read ? Answer::Kind::missing : Answer::Kind::done};
+  return {.error = cause_of(job.store.config, reply, code)};
+}
+
+std::optional<WallTime> date_of(const http::Reply& reply) {
+  std::tm time{};
+  const auto date = reply.headers.find("date");
+  if (date == reply.headers.end() || ::strptime(date->second.c_str(), "%a, %d %b %Y %T", &time) == nullptr)
+    return std::nullopt;
+  return WallTime{::timegm(&time)};
+}
+
+}  // namespace relevo::witness

@@ -1,0 +1,16 @@
+// Interprets the replies of S3 and Azure Blob Storage.
+#pragma once
+
+#include <optional>
+
+#include "common/http/client.hpp"
+#include "common/witness/protocol.hpp"
+
+namespace relevo::witness {
+
+/// Returns the answer that a reply means. An error repeats only short words of the reply, which can echo a credential.
+[[nodiscard]] Answer interpret(const Job& job, const http::Reply& reply);
+/// Returns the server's time, if the reply has it.
+[[nodiscard]] std::optional<WallTime> date_of(const http::Reply& reply);
+
+}  // namespace relevo::witness
