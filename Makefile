@@ -49,7 +49,7 @@ RUN_TESTS = python3 -B tests/support/run_tests.py --jobs $(JOBS) $(if $(LABS),--
   $(if $(ALLOWED_SKIPS),--allowed-skips $(ALLOWED_SKIPS))
 
 .PHONY: all build programs demo test quick soak test-list test-services test-sanitizers build-sanitizers check-platforms install \
-  uninstall deb dist repo chaos web-packages web-check bench lint format verify clean help check-deps deps-moto $(DEPS_TARGETS)
+  uninstall deb dist repo chaos web-packages web-check bench lint format verify clean help check-deps deps-moto deps-witness $(DEPS_TARGETS)
 
 all: build
 
@@ -61,6 +61,15 @@ deps-moto:
 	@command -v moto_server >/dev/null || [ -x build/moto/bin/moto_server ] || { \
 	  command -v micromamba >/dev/null || { echo "Cannot install moto: micromamba is missing. Install micromamba, or the package python3-moto." >&2; exit 1; }; \
 	  micromamba create --yes --quiet --prefix $(CURDIR)/build/moto --override-channels --channel conda-forge moto=5; }
+
+# The tests of the witness need MinIO and Azurite, which Debian does not have. Azurite needs a newer Node.js than Debian's.
+WITNESS_SERVERS = $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/relevo-tests/witness-servers
+deps-witness:
+	@"$(WITNESS_SERVERS)/bin/minio" --version >/dev/null 2>&1 || { \
+	  command -v micromamba >/dev/null || { echo "Cannot install MinIO and Azurite: micromamba is missing. Install micromamba, or put minio and azurite-blob in PATH." >&2; exit 1; }; \
+	  micromamba create --yes --quiet --prefix "$(WITNESS_SERVERS)" --override-channels --channel conda-forge minio-server=2025 nodejs=22; }
+	@[ -x "$(WITNESS_SERVERS)/bin/azurite-blob" ] || PATH="$(WITNESS_SERVERS)/bin:$$PATH" \
+	  npm install --global --ignore-scripts --loglevel=error --no-audit --no-fund --prefix "$(WITNESS_SERVERS)" azurite@3.37
 
 check-deps:
 	@$(DEPENDENCIES) check deps build
@@ -96,7 +105,7 @@ test-list: check-deps
 	@$(RUN_TESTS) build/$(PRESET) --list
 
 soak: deps-soak
-	-@$(MAKE) --no-print-directory --keep-going web-packages deps-moto
+	-@$(MAKE) --no-print-directory --keep-going web-packages deps-moto deps-witness
 	@$(CONFIGURE_WITH_TESTS)
 	@$(NINJA) -C $(BUILD) -j$(JOBS)
 	@python3 -B tests/soak/soak.py $(BUILD) $(if $(SET),--set '$(SET)') $(if $(ONLY),--only '$(ONLY)') $(if $(RESTART),--restart)
@@ -255,6 +264,7 @@ help:
 	@echo "  make deps-services    Install the databases and agents that 'make test-services' needs."
 	@echo "  make deps-peers       Install Pacemaker, Corosync, pcs and keepalived for comparison tests and benchmarks."
 	@echo "  make deps-moto        Install the AWS simulator moto from conda-forge in build/moto. Needs micromamba."
+	@echo "  make deps-witness     Install the storage servers MinIO and Azurite in ~/.cache/relevo-tests. Needs micromamba."
 	@echo "  make deps-lint        Install the formatter and the linters."
 	@echo "  make deps-fuzz        Install the compiler for the fuzzers, and the model checker."
 	@echo "  make deps-soak        Install the dependencies of 'make soak'."

@@ -325,7 +325,7 @@ class Apache(WebDav):
 
     WebDAV creates no parent directory, so the server stores the object `a/b` as `a_b`.
     """
-    program, installed_by = "apache2", "package apache2"
+    program, installed_by = "apache2", "package apache2-bin"
 
     def _configure(self) -> tuple[list[str], dict[str, str]]:
         modules = ("mpm_event", "authz_core", "dav", "dav_fs", "rewrite")
