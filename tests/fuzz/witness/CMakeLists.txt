@@ -1,1 +1,2 @@
 relevo_fuzz(witness_record SOURCES fuzz_witness_record.cpp DEPS relevo_membership_witness)
+relevo_fuzz(witness_store SOURCES fuzz_witness_store.cpp DEPS relevo_membership_witnessd)

@@ -1,0 +1,1 @@
+relevo_test(unit_witness_store SOURCES test_store.cpp DEPS relevo_membership_witnessd)

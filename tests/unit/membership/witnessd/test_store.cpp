@@ -1,0 +1,79 @@
+// The credential files, the signature and the replies of the witness's stores. The system tests use real servers.
+#include <catch2/catch.hpp>
+
+#include "common/message/codes/witness_store.hpp"
+#include "membership/witnessd/directory.hpp"
+#include "membership/witnessd/reply.hpp"
+#include "membership/witnessd/signature.hpp"
+
+namespace relevo::witness {
+
+TEST_CASE("The signature is that of the example in the S3 API reference") {
+  http::Request request;
+  request.url = "https://examplebucket.s3.amazonaws.com/test.txt";
+  request.headers["range"] = "bytes=0-9";
+  sign(request, {"example", "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY"}, "us-east-1", WallTime{1'369'353'600});
+  CHECK(request.headers["authorization"] ==
+        "AWS4-HMAC-SHA256 Credential=example/20130524/us-east-1/s3/aws4_request, "
+        "SignedHeaders=host;range;x-amz-content-sha256;x-amz-date, "
+        "Signature=f0e8bdb87c964420e857bd35b5d6ed310bd44f0170aba48dd91039c6036bdb41");
+}
+
+TEST_CASE("A request to Google has none of the headers of S3") {
+  http::Request request;
+  request.url = "https://storage.googleapis.com/bucket/a/b";
+  sign(request, {"id", "secret"}, "auto", WallTime{0});
+  CHECK_THAT(request.headers["authorization"],
+             Catch::StartsWith("GOOG4-HMAC-SHA256 Credential=id/19700101/auto/storage/goog4_request, "
+                               "SignedHeaders=host;x-goog-content-sha256;x-goog-date, "));
+}
+
+TEST_CASE("The path of an object is encoded once") {
+  CHECK(object_url("https://host:9000/bucket/my site/", "a/b") == "https://host:9000/bucket/my%20site/a/b");
+  CHECK(object_url("https://host/my%20site/100%", "a/b") == "https://host/my%20site/100%25/a/b");
+  CHECK(object_url("https://bucket.host", "a/b") == "https://bucket.host/a/b");
+}
+
+TEST_CASE("A key file is read as people save it") {
+  const auto key = parse_access_key(GENERATE(
+      as<std::string>{}, "\xEF\xBB\xBF[default]\r\naws_access_key_id=id\r\naws_secret_access_key = a/b= # new\r\n",
+      "; witness\n[cluster]\n\taws_access_key_id = id\nregion = x\naws_secret_access_key = a/b=",
+      "[old]\naws_access_key_id = x\n[ default ]\naws_access_key_id = id\naws_secret_access_key = a/b=\n",
+      "export AWS_ACCESS_KEY_ID=\"id\"\nexport AWS_SECRET_ACCESS_KEY='a/b='\n"));
+  REQUIRE(key);
+  CHECK(key->id + " " + key->secret == "id a/b=");
+}
+
+TEST_CASE("An incomplete or ambiguous key file is refused") {
+  CHECK(parse_access_key("aws_access_key_id = id\n").error().reason.is(msg::witness_store::invalid_key_file));
+  CHECK(parse_access_key("[a]\naws_access_key_id=1\n[b]\naws_access_key_id=2\n")
+            .error()
+            .reason.is(msg::witness_store::several_profiles));
+}
+
+TEST_CASE("A SAS token is read with its quotes or its URL") {
+  const std::string query = "se=1970-01-02T01%3A00%3A05Z&sig=a%2Bb";
+  const auto token = parse_sas_token(
+      GENERATE_COPY(as<std::string>{}, query, "\"?" + query + "\"\r\n", "https://host/container?" + query));
+  REQUIRE(token);
+  CHECK(token->query == query);
+  CHECK(token->expires == WallTime{90'005});
+  CHECK_FALSE(parse_sas_token("AccountKey=abc=="));
+}
+
+TEST_CASE("Only a missing object counts as missing, and an error does not repeat the reply") {
+  const Job job{{{"s3", "https://host/bucket", "here"}}, {}};
+  CHECK(interpret(job, {404, {}, "<Code>NoSuchKey</Code>"}).kind == Answer::Kind::missing);
+  CHECK(interpret(job, {404, {}, "<Code>NoSuchBucket</Code>"}).error.is(msg::witness_store::no_bucket));
+  CHECK(interpret(job, {301, {{"x-amz-bucket-region", "there"}}, ""}).error ==
+        msg::witness_store::other_region("there", "here"));
+  CHECK(interpret(job, {403, {}, "<Code>sig=secret</Code>"}).error == msg::witness_store::key_denied("403"));
+}
+
+TEST_CASE("A local directory and a name outside the location are refused") {
+  CHECK(perform_in_directory("/proc", {.name = "a/b"}).error().reason.is(msg::witness_store::not_a_share));
+  CHECK(decode_job(encode(Job{{}, {.name = "a/b"}})));
+  CHECK_FALSE(decode_job(encode(Job{{}, {.name = "../b"}})));
+}
+
+}  // namespace relevo::witness
