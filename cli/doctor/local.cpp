@@ -1,6 +1,9 @@
 // Combines the sources of facts on one host.
 #include "cli/doctor/local.hpp"
 
+#include <sys/stat.h>
+#include <unistd.h>
+
 #include <filesystem>
 
 #include <nlohmann/json.hpp>
@@ -20,6 +23,8 @@
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/doctor.hpp"
+#include "common/message/codes/witness_report.hpp"
+#include "common/witness/credentials.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/doctor/selinux.hpp"
@@ -86,6 +91,25 @@ nlohmann::json gather_membership(const io::Root& root, HostFacts& facts) {
   if (const auto statistics = (*daemon)->report("cmap-stats"))
     facts.longest_stall_ms = longest_stall_ms(*statistics, io::local_now().at, 24h);
   return std::move(*report);
+}
+
+/// Checks the file with the credentials of the witness, and records when a SAS token expires.
+Status check_witness_credentials(const io::Root& root, const config::DeviceConfig& device, WitnessFacts& facts) {
+  if (!device.witness || device.witness->type == "directory") return {};
+  const auto path = root.config_dir() + "/" + witness::credentials_file;
+  const auto text = io::read_file(path);
+  if (!text) return pass(text.error());
+  if (device.witness->type == "azure") {
+    const auto token = witness::parse_sas_token(*text);
+    if (!token) return pass(token.error());
+    facts.token_expiry = token->expires.value_or(WallTime{}).seconds;
+  } else if (const auto key = witness::parse_access_key(*text); !key) {
+    return pass(key.error());
+  }
+  struct stat file {};
+  if (::stat(path.c_str(), &file) == 0 && (file.st_uid != ::geteuid() || (file.st_mode & (S_IRWXG | S_IRWXO)) != 0))
+    return fail(msg::witness_report::credentials_exposed(path));
+  return {};
 }
 
 /// Queries the devices in parallel. The queries to one device run in turn, because many devices allow only one session.
@@ -170,6 +194,9 @@ HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Select
   gather_free_space(root, facts);
   facts.firewall = local_firewall();
   const auto membership = facts.is_running ? gather_membership(root, facts) : nlohmann::json();
+  if (hosts.config)
+    if (const auto checked = check_witness_credentials(root, hosts.config->quorum.device, facts.witness); !checked)
+      facts.witness.credentials_error = checked.error().reason;
   if (wants("network"))
     gather_network(root, hosts, membership, facts);
   else if (wants("hosts"))
