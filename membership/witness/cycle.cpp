@@ -99,7 +99,7 @@ void Cycle::advance(Local& local, bool is_claiming, Instant now) {
 void Cycle::leave_phase(Local& local, bool is_claiming, Instant now) {
   switch (own_.phase) {
     case Phase::begun:
-      own_.found_unblocks = std::max(own_.unblocks, local.peer->progress.unblocks);
+      own_.found_unblocks = has_checked_unblocks_ ? own_.unblocks : 0;
       return read_unblocks(local, now);
     case Phase::surveyed:
       return release(local, is_claiming, now);
@@ -158,6 +158,7 @@ void Cycle::on_result(const Answer& answer, Local& local, Instant now) {
     return remove_next(local, now);
   }
   if (answer.kind == Answer::Kind::failed) return fail(answer.error, local, now);
+  if (step_ == Step::read_unblock || step_ == Step::create_unblock) return on_unblock_result(answer, local, now);
   if (own_.phase == Phase::begun) return on_survey_result(step_, answer, local, now);
   own_.has_created = step_ == Step::create_open && answer.kind == Answer::Kind::done;
   if (own_.has_created || record_in(answer, record_.at) == record_) return enter(Phase::opened, local, now);
@@ -166,18 +167,25 @@ void Cycle::on_result(const Answer& answer, Local& local, Instant now) {
   fail(msg::witness::inconsistent(), local, now);
 }
 
+void Cycle::on_unblock_result(const Answer& answer, Local& local, Instant now) {
+  const auto known = std::max(own_.unblocks, local.peer->progress.unblocks);
+  const Position position{local.saved.device_id, own_.found_unblocks + 1};
+  // This is usually the first request, so it includes the time for a new connection.
+  read_time_ = now - call_.last_sent();
+  if (answer.kind == Answer::Kind::missing) {
+    if (position.number > known) return survey(local, now);
+    // A rollback has left a gap. A node with a new disk would put its unblock there, and the peer would not see it.
+    return send(Step::create_unblock, create_request({position, Record::Kind::open}), local, now);
+  }
+  // A crash can leave an unreadable file on a share, but a proxy may give the same page for every name.
+  if (!record_in(answer, position) && position.number > known + most_unreadable)
+    return fail(msg::witness::inconsistent(), local, now);
+  ++own_.found_unblocks;
+  read_unblocks(local, now);
+}
+
 void Cycle::on_survey_result(Step step, const Answer& answer, Local& local, Instant now) {
   const auto elapsed = now - call_.last_sent();
-  if (step == Step::read_unblock) {
-    // This is the first request, so it includes the time for a new connection.
-    read_time_ = elapsed;
-    if (answer.kind == Answer::Kind::missing) return survey(local, now);
-    // A crash can leave an unreadable file on a share, but a proxy may give the same page for every name.
-    if (!record_in(answer, {local.saved.device_id, ++own_.found_unblocks}) &&
-        own_.found_unblocks > std::max(own_.unblocks, local.peer->progress.unblocks) + most_unreadable)
-      return fail(msg::witness::inconsistent(), local, now);
-    return read_unblocks(local, now);
-  }
   if (step == Step::create_log) return send(Step::read_newest, read_request(record_.at), local, now);
   if (step == Step::test) {
     if (answer.kind != Answer::Kind::exists) {
@@ -232,6 +240,7 @@ void Cycle::finish(Local& local, Instant now) {
   if (local.saved.discarded.log == record_.at.log) local.saved.discarded_end = 0;
   adopt(record_, local, now);
   log_seed_ = local.rng.next();
+  has_checked_unblocks_ = !is_new_log_;
   is_open_ = local.knows_unblocks = true;
   local.health.record({}, now);
   enter(Phase::done, local, now);

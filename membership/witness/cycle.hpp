@@ -32,6 +32,7 @@ class Cycle {
   enum class Step : std::uint8_t {
     none,
     read_unblock,
+    create_unblock,
     read_newest,
     create_log,
     read_next,
@@ -45,6 +46,7 @@ class Cycle {
   void enter(Phase phase, const Local& local, Instant now);
   void fail(const UserMessage& problem, Local& local, Instant now);
   void on_result(const Answer& answer, Local& local, Instant now);
+  void on_unblock_result(const Answer& answer, Local& local, Instant now);
   void on_survey_result(Step step, const Answer& answer, Local& local, Instant now);
   void leave_phase(Local& local, bool is_claiming, Instant now);
   void read_unblocks(Local& local, Instant now);
@@ -63,6 +65,7 @@ class Cycle {
   std::uint64_t log_seed_;
   std::uint64_t sync_request_ = 0;
   Duration read_time_{}, last_time_{}, previous_time_{};
+  bool has_checked_unblocks_ = false;  ///< that log has had no gap since the last rollback
   bool has_failed_ = false, is_new_log_ = false, awaits_sync_ = false, has_recorded_ = false, is_open_ = false;
 };
 

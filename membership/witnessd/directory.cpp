@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <thread>
 
 #include "common/io/fd.hpp"
 #include "common/message/codes/witness_store.hpp"
@@ -98,9 +99,14 @@ Result<Answer> perform_in_directory(const std::string& path, const Request& requ
   const bool creates = request.kind == Request::Kind::create;
   Answer answer{.kind = Answer::Kind::done};
   int error = perform_on_share(top.get(), request, answer.body);
-  // The other node may just have removed the empty folder.
-  for (int retry = 0; retry < 3 && (error == ESTALE || error == EBUSY || (creates && error == ENOENT)); ++retry)
+  // The other node may just have removed the empty folder, which SMB remembers for 1 s. EAGAIN follows a reconnect.
+  const auto is_transient = [&] {
+    return error == ESTALE || error == EBUSY || error == EAGAIN || (creates && error == ENOENT);
+  };
+  for (int retry = 0; retry < 5 && is_transient(); ++retry) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(retry * 150));
     error = perform_on_share(top.get(), request, answer.body);
+  }
   if (error == 0 || (error == ENOENT && request.kind == Request::Kind::remove)) return answer;
   if (error == (creates ? EEXIST : ENOENT))
     return Answer{.kind = creates ? Answer::Kind::exists : Answer::Kind::missing};

@@ -182,6 +182,18 @@ TEST_CASE_METHOD(Pair, "The log keeps 288 records, and a node with an old disk c
 }
 
 TEST_CASE_METHOD(Pair, "An unblock stops the peer even if the unblocked node has no record") {
+  if (GENERATE(false, true)) {
+    // The store has lost the record of an earlier unblock.
+    power_off(b);
+    REQUIRE(a.client->step(a.situation, now).requests.size() == 1);
+    REQUIRE(a.client->unblock(now));
+    run(1s);
+    start(b);
+    join();
+    run(1s);
+    objects.clear();
+    run(11min);
+  }
   power_off(a);
   b.options.saved.reset();
   start(b);
