@@ -90,7 +90,7 @@ Member Bus::connect(NodeId id) {
   tell_node_list(daemon);
   hand(daemon, Configuration{Configuration::Kind::regular, daemon.ring->id, daemon.ring->members});
   hand(daemon, daemon.quorum);
-  if (arbiter_ && daemon.lost_quorum_in != daemon.ring->id) hand(daemon, controller::QuorumKept{});
+  if ((arbiter_ || daemon.witness) && daemon.lost_quorum_in != daemon.ring->id) hand(daemon, controller::QuorumKept{});
   return *daemon.client;
 }
 
@@ -131,6 +131,9 @@ void Bus::deliver_entry(BusDaemon& daemon, const Entry& entry, std::size_t place
     if (vote->yes) daemon.vote_tenure = vote->tenure;
     take_vote(daemon, vote->yes);
     hand(daemon, daemon.quorum);
+  } else if (const auto* control = std::get_if<Control>(&entry)) {
+    control->deliver(daemon);
+    publish_quorum(daemon);
   } else if (daemon.client && daemon.group.contains(*daemon.client)) {
     daemon.inbox.push_back({std::get<groups::GroupMessage>(entry), daemon.ring->id, place, true, daemon.parting});
   }
@@ -140,7 +143,9 @@ bool Bus::may_deliver(const BusDaemon& daemon) const {
   const auto& ring = *daemon.ring;
   if (daemon.delivered >= ring.received.at(daemon.id)) return false;
   const auto* message = std::get_if<groups::GroupMessage>(&ring.log[daemon.delivered]);
-  if (message == nullptr || message->guarantee == groups::Guarantee::agreed) return true;
+  const auto* control = std::get_if<Control>(&ring.log[daemon.delivered]);
+  const auto is_safe = [](const auto* entry) { return entry != nullptr && entry->guarantee == groups::Guarantee::safe; };
+  if (!is_safe(message) && !is_safe(control)) return true;
   return std::all_of(ring.received.begin(), ring.received.end(),
                      [&](const auto& r) { return r.second > daemon.delivered; });
 }
@@ -148,6 +153,8 @@ bool Bus::may_deliver(const BusDaemon& daemon) const {
 void Bus::deliver(BusDaemon& daemon) {
   const auto place = daemon.delivered++;
   deliver_entry(daemon, daemon.ring->log[place], place);
+  if (daemon.witness && daemon.parting == 0 && !std::holds_alternative<groups::GroupMessage>(daemon.ring->log[place]))
+    on_witness_event_(daemon.id);
 }
 
 void Bus::turn(Ring& ring) {
@@ -232,6 +239,7 @@ void Bus::reform(const std::vector<NodeId>& members) {
     for (const auto& m : everyone)
       if (daemon.group.insert(m).second) joined.push_back(m);
     if (!joined.empty()) tell_view(daemon, joined, {});
+    if (daemon.witness) on_witness_event_(id);
   }
 }
 

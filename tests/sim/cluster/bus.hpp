@@ -14,6 +14,7 @@
 #include "common/base/view.hpp"
 #include "membership/groups/types.hpp"
 #include "resmgr/controller/types.hpp"
+#include "tests/sim/cluster/witness.hpp"
 
 namespace relevo::sim {
 
@@ -31,7 +32,13 @@ struct Vote {
   bool yes = false;
   std::uint64_t tenure = 0;  ///< changes when the vote goes to a node that did not share the previous one
 };
-using Entry = std::variant<groups::GroupMessage, Join, Leave, Vote>;
+struct BusDaemon;
+/// A message between the daemons of a cluster with a witness.
+struct Control {
+  groups::Guarantee guarantee;
+  std::function<void(BusDaemon&)> deliver;
+};
+using Entry = std::variant<groups::GroupMessage, Join, Leave, Vote, Control>;
 
 struct Ring {
   RingId id;
@@ -71,6 +78,8 @@ struct BusDaemon {
   std::uint64_t parting = 0;
   std::optional<Member> client;  ///< the connected local process
   std::deque<Handed> inbox;      ///< for that client
+  /// If set before the start, its real quorum core replaces the model in votes.cpp.
+  std::shared_ptr<WitnessDaemon> witness;
 };
 
 class Bus {
@@ -84,6 +93,11 @@ class Bus {
 
   /// Sets the function that is called whenever a daemon reports its quorum.
   void on_quorum(std::function<void(NodeId)> handler) { on_quorum_ = std::move(handler); }
+
+  /// Sets the function that is called after each delivery or new ring in a daemon with a witness.
+  void on_witness_event(std::function<void(NodeId)> handler) { on_witness_event_ = std::move(handler); }
+  /// Reports the view of the daemon's real quorum core, if it has changed.
+  void publish_quorum(BusDaemon& daemon);
 
   BusDaemon& at(NodeId id) { return daemons_.at(id); }
   [[nodiscard]] const std::map<NodeId, BusDaemon>& daemons() const { return daemons_; }
@@ -138,6 +152,7 @@ class Bus {
   void turn(Ring& ring);
   [[nodiscard]] bool may_deliver(const BusDaemon& daemon) const;
   void set_quorum(BusDaemon& daemon, const std::vector<NodeId>& members, bool only_withdraw);
+  void set_real_quorum(BusDaemon& daemon, const std::vector<NodeId>& members, bool only_withdraw);
   [[nodiscard]] QuorumView count(const BusDaemon& daemon, const std::vector<NodeId>& members) const;
   /// The half that waits for the arbiter's word, and whom it would be refused to before that.
   [[nodiscard]] std::vector<NodeId> undecided() const;
@@ -149,7 +164,7 @@ class Bus {
   void tell_view(BusDaemon& daemon, std::vector<Member> joined, std::vector<groups::Departure> left);
 
   std::map<NodeId, BusDaemon> daemons_;
-  std::function<void(NodeId)> on_quorum_;
+  std::function<void(NodeId)> on_quorum_, on_witness_event_;
   bool arbiter_;
   bool is_realistic_ = false;
   Rng rng_;

@@ -150,7 +150,7 @@ void World::check_changes_after_sync(const Host& host) {
 }
 
 /// Without fencing both halves may accept changes, and the losing half's must then be in a cib.xml.apart-* file.
-/// With fencing every acknowledged change must be in the CIB.
+/// With fencing or a witness, every acknowledged change must be in the CIB.
 void World::check_changes_kept(const std::string& cib) {
   for (auto& [id, client] : hosts_) {
     const auto value = value_in(cib, id);
@@ -162,7 +162,7 @@ void World::check_changes_kept(const std::string& cib) {
       return value_in(file, node) >= wanted && has_diverged;
     };
     const auto has_file = [&](const Host* host) { return std::ranges::any_of(host->disk.saved_aside, holds_change); };
-    const bool halves_may_act = !scenario_.has_fencing() && (nodes_.size() == 2 || scenario_.arbiter);
+    const bool halves_may_act = !scenario_.has_fencing() && !scenario_.witness && (nodes_.size() == 2 || scenario_.arbiter);
     if (!may_discard_changes_ && (!halves_may_act || std::ranges::none_of(nodes_, has_file)))
       violation(Check::lost_change, fmt::format("change {} of {} was acknowledged, but the CIB has only change {}",
                                                 client.acknowledged_value, client.name, value));
@@ -255,6 +255,8 @@ std::string World::placement_obstacle() {
 /// Requires that cluster_obstacle() has found nothing.
 std::string World::unsettled_reason() {
   if (auto obstacle = placement_obstacle(); !obstacle.empty()) return obstacle;
+  for (const auto* host : nodes_)
+    if (auto obstacle = witness_obstacle(*host); !obstacle.empty()) return obstacle;
   const auto digest = nodes_.front()->process->controller.digest();
   for (const auto* host : nodes_)
     if (host->process->controller.digest() != digest) return "the state of " + host->name + " differs";

@@ -139,6 +139,11 @@ void World::send_to_membership(Host& host, controller::Output& output) {
   const auto client = *daemon.client;
   send_watchdog_commands(host, output.watchdog_commands);
   if (output.cancel_wait_for_all) on_host(host, 1ms, [this, &host] { bus_.cancel_wait_for_all(host.id); });
+  if (output.witness_report)
+    on_witness(host, 0s, [this, &host, report = *output.witness_report] {
+      witness_client(host)->on_manager(report);
+      drive_witness(host);
+    });
   if (output.ping)
     on_process(host, between(1ms, 5ms), [this, &host] {
       if (bus_.at(host.id).up) feed(host, controller::PingAnswered{});

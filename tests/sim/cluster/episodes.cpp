@@ -65,6 +65,7 @@ std::vector<World::Action> World::episode_actions(Host& host, const Step& step) 
 }
 
 void World::run_episode() {
+  if (scenario_.witness && rng_.chance(1, 3)) return witness_episode();
   if (scenario_.checks_recovery && rng_.chance(1, 3)) return recovery_episode();
   if (scenario_.administrator && rng_.chance(1, 2)) {
     const auto choice = rng_.below(10);
@@ -413,13 +414,14 @@ void World::settle() {
     host->evidence.requested = host->evidence.left_resources = host->watchdog.fence_ordered = false;
     host->agent_time.reset();
   }
-  may_discard_changes_ = counts_unmanaged_addresses_ = false;
+  may_discard_changes_ = have_both_won_ = counts_unmanaged_addresses_ = false;
   digests_.clear();
 }
 
 void World::wait_for(const std::function<std::string()>& obstacle) {
   const auto began = now_;
-  const auto limit = scenario_.has_fencing() ? settle_limit : settle_limit_without_fencing;
+  const auto limit = (scenario_.has_fencing() ? settle_limit : settle_limit_without_fencing) +
+                     (scenario_.witness ? scenario_.check_interval : 0s);
   while (!failed()) {
     const auto reason = obstacle();
     if (reason.empty()) return;

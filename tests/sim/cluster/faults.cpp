@@ -27,7 +27,7 @@ std::vector<World::Fault> World::faults_of(Host& host) {
   const std::uint64_t with_power_device = scenario_.has_power_device() ? with_recovery : 0;
   const bool has_fallback = scenario_.fencing == Fencing::power_levels || scenario_.fencing == Fencing::storage_levels;
   const bool has_tie_breaker = scenario_.arbiter && nodes_.size() == 2;
-  return {
+  std::vector<Fault> faults{
       {"power loss", 10, [&] { lose_power(host); }},
       {"kernel crash", 8, [&] { crash_kernel(host); }},
       {"power loss of all nodes", 3, [&] { std::ranges::for_each(nodes_, [this](Host* one) { lose_power(*one); }); }},
@@ -99,6 +99,8 @@ std::vector<World::Fault> World::faults_of(Host& host) {
        }},
       {"wrong fence password", 4 * with_power_device, [&] { misconfigure_devices(nullptr); }},
   };
+  std::ranges::move(store_faults_of(host), std::back_inserter(faults));
+  return faults;
 }
 
 Step World::draw_step(const std::vector<Fault>& table, const Host& host) {

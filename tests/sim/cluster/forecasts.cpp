@@ -81,13 +81,13 @@ void World::run_forecasts() {
   for (auto* host : nodes_) host->broken = true;
   vary_configuration();
   plant_defects();
-  for (auto left = scenario_.forecasts; left > 0 && !failed() && witness() != nullptr; --left) {
-    const auto snapshot = witness()->process->controller.snapshot();
+  for (auto left = scenario_.forecasts; left > 0 && !failed() && synced_host() != nullptr; --left) {
+    const auto snapshot = synced_host()->process->controller.snapshot();
     if (auto trial = draw_trial(snapshot)) compare_forecast(snapshot, *trial);
   }
 }
 
-Host* World::witness() {
+Host* World::synced_host() {
   const auto found = std::ranges::find_if(
       nodes_, [](const Host* host) { return host->process && host->process->controller.is_synced(); });
   return found == nodes_.end() ? nullptr : *found;
@@ -126,8 +126,8 @@ void World::vary_configuration() {
 
 /// Breaks things in ways that the cluster can know before the event.
 void World::plant_defects() {
-  if (failed() || witness() == nullptr) return;
-  const auto document = witness()->process->controller.document().clone();
+  if (failed() || synced_host() == nullptr) return;
+  const auto document = synced_host()->process->controller.document().clone();
   const auto cluster = scheduler::read_cluster_state(document, wall());
   if (auto& host = random_host(); rng_.chance(2, 3)) {
     const auto resource = fmt::format("r{}", rng_.below(resource_count));
@@ -250,7 +250,8 @@ void World::wait_until_quiet() {
   auto last = running_services();
   auto since = now_;
   wait_for([&]() -> std::string {
-    const auto snapshot = witness() != nullptr ? witness()->process->controller.snapshot() : controller::Snapshot();
+    const auto snapshot =
+        synced_host() != nullptr ? synced_host()->process->controller.snapshot() : controller::Snapshot();
     const bool is_fencing = std::ranges::count(snapshot.fences, model::FenceState::pending, &model::Fence::state) > 0;
     const auto is_work = [&](const auto& entry) {
       const AgentRun& run = entry.second;
@@ -290,13 +291,13 @@ void World::compare_forecast(const controller::Snapshot& snapshot, const Trial& 
   if (trial.act)
     trial.act();
   else
-    request(*witness(), controller::ApplyRequest{{trial.operations, "", "", "", {}}},
+    request(*synced_host(), controller::ApplyRequest{{trial.operations, "", "", "", {}}},
             [&is_refused](const controller::Answer& answer) { is_refused = std::holds_alternative<Error>(answer); });
   wait_until_quiet();
   if (failed() || is_refused) return;
 
   std::set<std::string> fenced;
-  if (const auto* host = witness())
+  if (const auto* host = synced_host())
     for (const auto& fence : host->process->controller.snapshot().fences)
       if (fence.at.seconds >= began.seconds && fence.state == model::FenceState::success && fence.action != "on")
         fenced.insert(fence.target);
@@ -313,7 +314,7 @@ void World::compare_forecast(const controller::Snapshot& snapshot, const Trial& 
   if (!predicted->fenced.empty()) count("forecasts with a fence");
   if (expected.contains(database)) count("forecasts with a promotable clone");
   if (!predicted->open_promotions.empty()) count("forecasts that call the promotion open");
-  const bool has_same_fences = witness() == nullptr || fenced == predicted->fenced;
+  const bool has_same_fences = synced_host() == nullptr || fenced == predicted->fenced;
   if (!predicted->open_placements.empty()) count("forecasts that name an alternative");
   if (expected == actual && has_same_fences) return count("forecasts that are exact");
   // Where the forecast says that it cannot know, that part may differ. Everything else must still be right.

@@ -12,6 +12,7 @@
 #include "resmgr/controller/controller.hpp"
 #include "resmgr/executor/core.hpp"
 #include "tests/sim/cluster/watchdog.hpp"
+#include "tests/sim/cluster/witness.hpp"
 
 namespace relevo::sim {
 
@@ -48,6 +49,7 @@ struct Disk {
   controller::Persist stored;
   std::vector<std::string> saved_aside;  ///< the cib.xml.apart-* files
   watchdog::Promises promises;
+  std::optional<witness::Saved> witness;
   bool full = false;
   bool run_full = false;    ///< /run has no space either
   bool is_stalled = false;  ///< writes wait
@@ -159,6 +161,7 @@ struct Host {
   std::uint64_t last_value = 0, acknowledged_value = 0;
   FenceEvidence evidence;
   HostWatchdog watchdog;
+  HostWitness witness;
 };
 
 }  // namespace relevo::sim

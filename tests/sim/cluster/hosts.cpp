@@ -39,6 +39,8 @@ void World::crash_host(Host& host) {
   host.restart_state.reset();
   host.kept_attributes.reset();
   host.lone_record = {};
+  host.witness.hold.reset();
+  store_.votes().on_release(host.id);
   host.is_renewing = false;
   if (host.in_node_list) bus_.end_tenure(host.id);
   host.incoming_from.reset();
@@ -63,6 +65,7 @@ void World::pause_host(Host& host, Duration time) {
     if (host.process) host.process->resumed_at = now_;
     // The others may have gone on without this host, so its quorum is new even if it never saw it go.
     if (time >= failure_grace) host.evidence.quorate_since.reset();
+    if (auto* client = witness_client(host)) client->on_pause(time, now_);
     bus_.resume(host.id, time > arbiter_hold);
     network_changed();
     for (auto& event : std::exchange(host.backlog, {})) event();
@@ -77,6 +80,7 @@ void World::hang_host(Host& host) {
 
 void World::start_membership(Host& host) {
   if (!host.up || host.paused || !host.in_node_list || host.stays_stopped || bus_.at(host.id).up) return;
+  start_witness(host);
   bus_.start(host.id);
   start_watchdog(host);
   if (host.process) connect_to_membership(host);
@@ -97,6 +101,7 @@ void World::kill_membership(Host& host) {
 void World::stop_membership(Host& host) {
   if (const auto& daemon = host.watchdog.daemon; daemon && daemon->core.holds_nothing()) host.watchdog.armed.reset();
   kill_membership(host);
+  if (!host.is_renewing) host.witness.hold_expires = std::min(host.witness.hold_expires, now_ + 10s);
   if (!std::exchange(host.is_renewing, false)) bus_.end_tenure(host.id);
 }
 

@@ -27,6 +27,7 @@ Simulate one cluster for each seed, inject faults, and check the cluster's safet
   --fencing         Simulate clusters with fencing, services and a promotable clone.
                     The default is virtual IPs without fencing.
   --watchdog        Simulate such clusters with watchdog fencing and up to three SBD disks.
+  --witness         Simulate two nodes with a witness: without fencing, with fence devices or with watchdogs.
   --long            Run each cluster for one hour.
   --hours N         Run long clusters from FIRST_SEED on, until N hours are simulated.
   --promotions N    Start a promotable clone N times on three nodes, without faults.
@@ -66,12 +67,13 @@ constexpr std::array plants{
     Plant{"updates-ignored", PlantedBug::updates_ignored, Check::no_recovery},
     Plant{"refusals-dropped", PlantedBug::refusals_dropped, Check::late_answer},
     Plant{"no-signs-of-life", PlantedBug::no_signs_of_life, Check::active_twice},
+    Plant{"claims-overwrite", PlantedBug::claims_overwrite, Check::two_holders},
 };
 
 struct Options {
   std::uint64_t first = 1, last = 1, hours = 0, promotions = 0, jobs = 1;
   bool fencing = false, watchdog = false, long_run = false, trace = false, twice = false, stops_early = false;
-  bool forecasts = false;
+  bool forecasts = false, witness = false;
   std::set<Check> ignored;
   const Plant* plant = nullptr;
   std::string store_file, scenario_file;
@@ -92,7 +94,7 @@ std::optional<Options> parse_options(const std::vector<std::string>& args) {
   const std::map<std::string, bool*> flags{{"--fencing", &options.fencing}, {"--watchdog", &options.watchdog},
                                            {"--long", &options.long_run},   {"--forecasts", &options.forecasts},
                                            {"--trace", &options.trace},     {"--first", &options.stops_early},
-                                           {"--twice", &options.twice}};
+                                           {"--twice", &options.twice}, {"--witness", &options.witness}};
   const std::map<std::string, std::uint64_t*> numbers{
       {"--hours", &options.hours}, {"--promotions", &options.promotions}, {"--jobs", &options.jobs}};
   std::vector<std::uint64_t> seeds;
@@ -120,9 +122,11 @@ std::optional<Options> parse_options(const std::vector<std::string>& args) {
   const bool runs_many = seeds.size() > 1 || options.hours > 0;
   if (!options.store_file.empty() && (runs_many || options.forecasts || options.twice || options.plant != nullptr))
     return std::nullopt;
+  if (options.witness && (options.fencing || options.watchdog || options.forecasts || options.promotions > 0))
+    return std::nullopt;
   if (!options.scenario_file.empty()) {
     const bool draws = !seeds.empty() || options.forecasts || options.fencing || options.watchdog || options.long_run ||
-                       options.hours > 0 || options.promotions > 0;
+                       options.hours > 0 || options.promotions > 0 || options.witness;
     return draws ? std::nullopt : std::optional(options);
   }
   if (seeds.empty() || seeds.size() > 2 || seeds.front() > seeds.back()) return std::nullopt;
@@ -147,6 +151,7 @@ Result<Scenario> load_scenario(const std::string& path) {
 Scenario scenario_of(const Options& options, std::uint64_t seed) {
   auto scenario = options.stored           ? *options.stored
                   : options.promotions > 0 ? promotion_scenario(seed, options.promotions)
+                  : options.witness        ? witness_scenario(seed, options.long_run)
                   : options.watchdog       ? watchdog_scenario(seed, options.long_run)
                                            : draw_scenario(seed, options.fencing, options.long_run);
   if (options.forecasts) scenario = forecast_scenario(seed);
@@ -159,6 +164,7 @@ std::string replay_command(const Options& options, std::uint64_t seed) {
   std::string command = "relevo_sim_cluster --trace";
   if (options.fencing) command += options.watchdog ? " --watchdog" : " --fencing";
   if (options.forecasts) command += " --forecasts";
+  if (options.witness) command += " --witness";
   if (options.long_run) command += " --long";
   if (options.promotions > 0) command += fmt::format(" --promotions {}", options.promotions);
   for (const auto check : options.ignored) command += fmt::format(" --ignore {}", name_of(check));
@@ -229,6 +235,7 @@ int run_seeds(const Options& options) {
   // A range of seeds in which nothing happens proves nothing.
   const auto* essential = options.forecasts        ? "forecasts"
                           : options.promotions > 0 ? "promotions"
+                          : options.witness        ? "won claims"
                           : options.fencing        ? "successful fences"
                                                    : "acknowledged changes";
   if (totals.clusters < 10 || totals.counters[essential] >= totals.clusters / 2) return 0;

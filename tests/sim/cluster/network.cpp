@@ -58,6 +58,7 @@ void World::set_carrier(Host& host, bool is_up) {
 }
 
 void World::reach_arbiter() {
+  for (auto* host : nodes_) host->witness.path = {};
   for (auto* host : nodes_)
     if (!std::exchange(bus_.at(host->id).reaches_arbiter, true)) bus_.note_change();
 }
@@ -74,6 +75,10 @@ void World::heal_network() {
 }
 
 void World::lose_arbiter(Host& host) {
+  if (scenario_.witness) {
+    for (auto* node : nodes_) node->witness.path.is_down = node == &host;
+    return;
+  }
   for (auto* node : nodes_) bus_.at(node->id).reaches_arbiter = true;
   bus_.lose_arbiter(host.id);
   after(arbiter_hold * 4 / 5, [this, &host] {

@@ -131,8 +131,8 @@ void World::undo_settings() {
 }
 
 std::string World::recovery_obstacle() {
-  const auto* witness = quorate_host();
-  if (witness == nullptr) return "no node has quorum";
+  const auto* reader = quorate_host();
+  if (reader == nullptr) return "no node has quorum";
   std::vector<std::string> resources{"r0", "r1", "r2"};
   if (scenario_.has_guest()) resources.emplace_back(guest);
   if (scenario_.has_fencing()) resources.emplace_back(database);
@@ -145,7 +145,7 @@ std::string World::recovery_obstacle() {
     };
     if (std::ranges::none_of(nodes_, serves)) return resource + " is not running";
   }
-  return remaining_setting(witness->process->controller.snapshot().cib);
+  return remaining_setting(reader->process->controller.snapshot().cib);
 }
 
 std::vector<UserMessage> World::advice() {
@@ -189,8 +189,10 @@ bool World::restore_quorum() {
   }
   if (has_acted) return true;
   for (auto* host : nodes_) {
-    auto& peer = host == nodes_.front() ? *nodes_.back() : *nodes_.front();
-    if (!host->process || host->is_hung || !bus_.at(host->id).quorum.waiting_for_all || !peer.broken) continue;
+    auto& peer = peer_of(*host);
+    if (!host->process || host->is_hung || !peer.broken) continue;
+    if (unblock_witness(*host)) return true;
+    if (!bus_.at(host->id).quorum.waiting_for_all) continue;
     power_off_by_hand(peer);
     log("the administrator runs 'relevo quorum unblock' on {}", host->name);
     count("named commands: quorum unblock");
@@ -233,7 +235,7 @@ bool World::run_named_command(Host& host, const std::vector<std::string>& comman
     named_request = controller::FenceRequest{{.node = target->name, .confirm = true, .client = "sim"}};
     count("named commands: stonith confirm");
     ++target->evidence.fence_attempts;
-    may_discard_changes_ = may_discard_changes_ || nodes_.size() == 2 || scenario_.arbiter;
+    may_discard_changes_ = may_discard_changes_ || (!scenario_.witness && (nodes_.size() == 2 || scenario_.arbiter));
   } else if (begins_with("resource", "refresh", 4) && command[3].starts_with("node=")) {
     target = named(std::string_view(command[3]).substr(5));
     if (target == nullptr) return false;

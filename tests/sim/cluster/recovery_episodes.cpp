@@ -124,7 +124,7 @@ void World::lasting_failure_episode() {
 
 void World::lone_node_episode() {
   auto& host = random_host();
-  auto& peer = &host == nodes_.front() ? *nodes_.back() : *nodes_.front();
+  auto& peer = peer_of(host);
   // After a storage fence, the node may rightly refuse changes, because its peer could still reach a power device.
   if (scenario_.has_fencing() && !scenario_.has_storage() && rng_.chance(1, 3)) {
     run_step({"permanent host failure", peer.id.value});
@@ -235,9 +235,9 @@ std::string World::fence_obstacle() {
 
 /// As `crm node delete`, which removes both entries of a node that is not a member.
 void World::delete_unclean_nodes() {
-  const auto* witness = quorate_host();
-  if (witness == nullptr) return;
-  const auto document = witness->process->controller.document().clone();
+  const auto* reader = quorate_host();
+  if (reader == nullptr) return;
+  const auto document = reader->process->controller.document().clone();
   for (const auto& node : scheduler::read_cluster_state(document, wall()).nodes) {
     const auto found = std::ranges::find(nodes_, node.name, &Host::name);
     if (found == nodes_.end() || !node.unclean || node.online) continue;

@@ -21,7 +21,7 @@ EXIT_VIOLATION = 3
 class Case(NamedTuple):
     name: str
     kind: str  # the simulator's option for the kind of cluster; empty for one without fencing
-    file: str  # below resmgr
+    file: str  # relative to resmgr
     edits: dict[str, str]  # each key occurs exactly once in the file
 
 
@@ -72,6 +72,10 @@ CASES = [
          {"cause == Cause::unmanaged && unmanaged.empty()": "cause == Cause::unmanaged"}),
     Case("a node leaves during a short outage", "--fencing", "controller/node/shutdown.cpp",
          {" && !conditions.awaits_lost_node": ""}),
+    Case("a stale node passes its peer's claim in the witness", "--witness", "../membership/witness/claim.cpp",
+         {"record->is_claim_against(self_) || ": "", "!records_.back().is_claim_against(self_);": "true;"}),
+    Case("a late claim does not wait for the repair of the witness", "--witness", "../membership/witness/claimant.cpp",
+         {"late_claim_wait = 3 * repair_interval": "late_claim_wait = 0s"}),
 ]
 
 
@@ -80,7 +84,7 @@ def replace_option(words: list[str], option: str, value: Path) -> list[str]:
 
 
 def build_simulator(case: Case, build: Path, work: Path) -> Path:
-    original = SOURCE / "resmgr" / case.file
+    original = (SOURCE / "resmgr" / case.file).resolve()
     text = original.read_text(encoding="utf-8")
     for old, new in case.edits.items():
         if text.count(old) != 1:

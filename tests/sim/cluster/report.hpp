@@ -39,16 +39,19 @@ enum class Check {
   forecast_differs,
   no_recovery,
   late_answer,
+  two_holders,
+  stale_holder,
 };
 
 /// The names on the command line and in the output, in the order of `Check`.
-inline constexpr std::array<std::string_view, 23> check_names{
+inline constexpr std::array<std::string_view, 25> check_names{
     "active-twice",       "two-primaries",        "healthy-node-fenced", "double-fence",
     "fence-loop",         "fence-without-quorum", "start-during-fence",  "start-before-unfencing",
     "needless-stop",      "false-failure",        "lost-change",         "not-settled",
     "states-differ",      "controller-bug",       "unsafe-plan",         "explain-differs",
     "healthy-node-reset", "stale-cache",          "needless-standby",    "dc-in-safe-mode",
-    "forecast-differs",   "no-recovery",          "late-answer"};
+    "forecast-differs",   "no-recovery",          "late-answer",         "two-holders",
+    "stale-holder"};
 
 [[nodiscard]] inline std::string_view name_of(Check check) { return check_names.at(static_cast<std::size_t>(check)); }
 
@@ -63,6 +66,8 @@ using Counters = std::map<std::string_view, std::uint64_t>;
 
 /// The counter of the forecasts that name the wrong one of several nodes with the same score.
 inline constexpr std::string_view unforeseen_ties = "forecasts that break a tie in another way";
+/// The counter of VoteChecker::Verdict::remaining_risk.
+inline constexpr std::string_view remaining_risks = "episodes in which both nodes won after the store lost a claim";
 
 struct Report {
   std::optional<Violation> violation;  ///< the first one that was not ignored; it ends the run

@@ -170,6 +170,20 @@ Scenario watchdog_scenario(std::uint64_t seed, bool long_run, Workload workload)
   return scenario;
 }
 
+Scenario witness_scenario(std::uint64_t seed, bool long_run) {
+  auto scenario = seed % 3 == 2 ? watchdog_scenario(seed, long_run) : draw_scenario(seed, seed % 3 == 1, long_run);
+  auto rng = Rng(seed).fork(8);
+  scenario.nodes = 2;
+  scenario.clone_max = 0;
+  scenario.arbiter = scenario.witness = true;
+  if (scenario.fencing != Fencing::sbd_device) scenario.sbd_disks = 0;
+  scenario.late_claim = rng.chance(7, 8);
+  // With a short interval, faults meet cycles, and the log becomes long enough for its cleanup.
+  if (rng.chance(1, 4)) scenario.check_interval = 3s;
+  if (scenario.duration == 0s && rng.chance(1, 2)) scenario.duration = 10min;
+  return scenario;
+}
+
 Scenario promotion_scenario(std::uint64_t seed, std::uint64_t count) {
   Scenario scenario;
   scenario.seed = seed;
@@ -198,11 +212,15 @@ std::string describe(const Scenario& scenario) {
   constexpr std::array fencing{"no fencing",   "one power switch", "one device per node",
                                "power levels", "storage fencing",  "storage and power levels",
                                "watchdog",     "external/sbd",     "power and watchdog levels"};
-  auto text = fmt::format("{} nodes{}, {}", scenario.nodes, scenario.arbiter ? " and an arbiter" : "",
+  auto text = fmt::format("{} nodes{}, {}", scenario.nodes,
+                          scenario.witness   ? " and a witness"
+                          : scenario.arbiter ? " and an arbiter"
+                                             : "",
                           fencing.at(static_cast<std::size_t>(scenario.fencing)));
   if (scenario.has_watchdog())
     text +=
         fmt::format(", {} disks, driver minimum {} s", scenario.sbd_disks, scenario.shortest_watchdog_timeout.count());
+  if (!scenario.late_claim) text += ", no late claims";
   if (scenario.administrator) text += ", with an administrator";
   if (scenario.fence_action != "reboot") text += ", stonith-action=" + scenario.fence_action;
   if (!scenario.delay_base.empty()) text += ", pcmk_delay_base=" + scenario.delay_base;

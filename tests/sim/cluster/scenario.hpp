@@ -45,6 +45,7 @@ enum class PlantedBug {
   updates_ignored,     ///< fence devices refuse their corrected parameters too
   refusals_dropped,    ///< clients receive no errors
   no_signs_of_life,    ///< the controller never learns that a lost node answers ping
+  claims_overwrite,    ///< the store of the witness accepts a claim in place of another record
 };
 
 enum class Workload {
@@ -70,7 +71,10 @@ struct AgentBehavior {
 struct Scenario {
   std::uint64_t seed = 1;
   std::size_t nodes = 3;
-  bool arbiter = false;
+  bool arbiter = false;  ///< the cluster has a quorum device
+  bool witness = false;  ///< that device is a witness
+  bool late_claim = true;
+  Duration check_interval = 300s;
   Fencing fencing = Fencing::disabled;
   std::size_t sbd_disks = 0;
   std::chrono::seconds shortest_watchdog_timeout{1};
@@ -120,6 +124,8 @@ inline constexpr Duration failure_grace = 3s;
                                      Workload workload = Workload::faults);
 /// Draws a cluster with watchdog fencing, with or without SBD disks.
 [[nodiscard]] Scenario watchdog_scenario(std::uint64_t seed, bool long_run, Workload workload = Workload::faults);
+/// Draws two nodes with a witness. A third each has no fencing, fence devices and watchdogs.
+[[nodiscard]] Scenario witness_scenario(std::uint64_t seed, bool long_run);
 /// A three-node cluster that starts its promotable clone `count` times.
 [[nodiscard]] Scenario promotion_scenario(std::uint64_t seed, std::uint64_t count);
 /// Draws a cluster of any kind for the comparison of forecasts. Its agents and devices fail only where planted.

@@ -22,6 +22,9 @@ void for_each_setting(Scenario& scenario, const auto& visit) {
   visit("seed", scenario.seed);
   visit("nodes", scenario.nodes);
   visit("arbiter", scenario.arbiter);
+  visit("witness", scenario.witness);
+  visit("late-claim", scenario.late_claim);
+  visit("check-interval", scenario.check_interval);
   visit("fencing", scenario.fencing);
   visit("sbd-disks", scenario.sbd_disks);
   visit("shortest-watchdog-timeout", scenario.shortest_watchdog_timeout);
@@ -148,6 +151,8 @@ Result<Scenario> parse_scenario(const std::string& text) {
     if (!trim(line).empty() && !line.starts_with('#') && !parse_line(line, scenario))
       return fail(verbatim("this line is not a valid setting or step: " + line));
   if (scenario.steps.empty()) return fail(verbatim("the file is missing or has no steps"));
+  if (scenario.witness && (scenario.nodes != 2 || !scenario.arbiter))
+    return fail(verbatim("a witness is the quorum device of two nodes. Set 'nodes = 2' and 'arbiter = true'"));
   return scenario;
 }
 

@@ -2,6 +2,7 @@
 // resource manager can observe. The real implementation is in membership/quorum and membership/arbiter.
 #include <algorithm>
 
+#include "membership/quorum/tenure.hpp"
 #include "tests/sim/cluster/bus.hpp"
 
 namespace relevo::sim {
@@ -26,6 +27,7 @@ QuorumView Bus::count(const BusDaemon& daemon, const std::vector<NodeId>& member
 }
 
 void Bus::set_quorum(BusDaemon& daemon, const std::vector<NodeId>& members, bool only_withdraw) {
+  if (daemon.witness) return set_real_quorum(daemon, members, only_withdraw);
   daemon.saw_all = daemon.saw_all || members.size() == daemons_.size();
   auto view = count(daemon, members);
   const auto& before = daemon.quorum;
@@ -38,9 +40,36 @@ void Bus::set_quorum(BusDaemon& daemon, const std::vector<NodeId>& members, bool
   hand(daemon, view);
 }
 
+void Bus::set_real_quorum(BusDaemon& daemon, const std::vector<NodeId>& members, bool only_withdraw) {
+  auto& core = daemon.witness->quorum;
+  if (only_withdraw) {
+    if (core.on_transitional({Configuration::Kind::transitional, daemon.ring->id, members})) publish_quorum(daemon);
+    return;
+  }
+  // The client learns of a ring before the members have exchanged their votes.
+  on_witness_event_(daemon.id);
+  std::map<NodeId, quorum::Info> infos;
+  for (const auto id : members) infos[id] = at(id).witness->quorum.info();
+  core.on_synced(daemon.ring->id, infos, true);
+  publish_quorum(daemon);
+}
+
+void Bus::publish_quorum(BusDaemon& daemon) {
+  const auto& view = daemon.witness->quorum.view();
+  if (view == daemon.quorum) return;
+  if (view.quorate || view.in_doubt)
+    daemon.witness->had_quorum_in = view.ring;
+  else if (daemon.witness->had_quorum_in == view.ring)
+    daemon.lost_quorum_in = view.ring;
+  daemon.quorum = view;
+  ++changes_;
+  hand(daemon, view);
+}
+
 std::uint64_t Bus::tenure(NodeId id) const {
   const auto& daemon = daemons_.at(id);
   if (!daemon.up || daemon.solitude == 0 || daemons_.size() != 2) return 0;
+  if (daemon.witness) return quorum::tenure(daemon.quorum, daemon.solitude, 0, daemon.witness->client.tenure());
   if (!arbiter_) return daemon.solitude;
   const bool keeps_vote = daemon.vote_tenure != 0 && (daemon.quorum.device_vote || daemon.quorum.in_doubt);
   return keeps_vote ? daemon.solitude << 32U | daemon.vote_tenure : 0;

@@ -4,11 +4,6 @@
 #include "tests/sim/cluster/world.hpp"
 
 namespace relevo::sim {
-namespace {
-
-constexpr std::uint64_t arbiter_id = 1;
-
-}  // namespace
 
 void World::start_watchdog(Host& host) {
   if (!scenario_.has_watchdog()) return;
@@ -36,8 +31,9 @@ void World::on_watchdog(Host& host, Duration delay, Event event) {
   });
 }
 
-/// The arbiter answers a node until it has given its vote to the other half.
+/// The arbiter answers a node until it has given its vote to the other half. A witness vouches for its holder.
 bool World::arbiter_vouches_for(const Host& host) {
+  if (const auto* client = witness_client(host)) return client->last_vouch().has_value();
   const auto& own = bus_.at(host.id);
   return scenario_.arbiter && own.reaches_arbiter && (own.quorum.quorate || own.quorum.in_doubt) &&
          std::ranges::none_of(bus_.daemons(), [&](const auto& other) {
@@ -59,7 +55,7 @@ void World::update_watchdog_membership(Host& host) {
   basis.device = own.quorum.device_votes;
   basis.deciders = view.votes;
   basis.rule.two_node = own.quorum.two_node;
-  if (scenario_.arbiter) basis.rule.device_id = view.arbiter.id = arbiter_id;
+  if (scenario_.arbiter) basis.rule.device_id = view.arbiter.id = device_id;
   if (arbiter_vouches_for(host)) view.arbiter.vouched = daemon->arbiter_ping;
   if (own.quorum.device_vote) {
     view.arbiter.vote_expires = host.watchdog.local(now_ + 1s);
@@ -67,12 +63,22 @@ void World::update_watchdog_membership(Host& host) {
       if (!view.members.contains(node->id))
         view.arbiter.silent_since[node->id] = host.watchdog.local(node->watchdog.arbiter_vouched);
   }
+  if (const auto* client = witness_client(host)) {
+    const auto peer = peer_of(host).id;
+    view.bases = own.witness->quorum.bases();
+    view.arbiter = {};
+    if (client->keeps_vote()) view.arbiter = {device_id, {}, {}, client->vote_expires()};
+    if (const auto vouch = client->last_vouch()) view.arbiter.vouched = host.watchdog.local(*vouch);
+    if (client->has_vote(view.ring) && !view.members.contains(peer))
+      view.arbiter.silent_since[peer] = host.watchdog.local(client->silent_since(peer));
+  }
   if (view == daemon->membership) return;
   daemon->membership = view;
   feed_watchdog(host, std::move(view));
 }
 
 void World::ping_arbiter(Host& host) {
+  if (auto* client = witness_client(host)) client->request_vouch(now_);
   on_watchdog(host, between(200us, 2ms), [this, &host, sent = host.watchdog.local(now_)] {
     if (!arbiter_vouches_for(host)) return;
     host.watchdog.arbiter_vouched = now_;

@@ -10,8 +10,10 @@ namespace relevo::sim {
 World::World(Scenario scenario)
     : scenario_(std::move(scenario)),
       rng_(scenario_.seed),
-      bus_(scenario_.nodes, scenario_.arbiter, Rng(scenario_.seed).fork(1)) {
+      bus_(scenario_.nodes, scenario_.arbiter && !scenario_.witness, Rng(scenario_.seed).fork(1)) {
   bus_.on_quorum([this](NodeId id) { guard_addresses(hosts_.at(id)); });
+  bus_.on_witness_event([this](NodeId id) { drive_witness(hosts_.at(id)); });
+  if (planted(PlantedBug::claims_overwrite)) store_.let_claims_overwrite();
   if (scenario_.checks_recovery) bus_.make_arbiter_realistic();
   for (std::uint32_t i = 1; i <= scenario_.nodes + 1; ++i) {
     auto& host = hosts_[NodeId(i)];
@@ -25,6 +27,7 @@ World::World(Scenario scenario)
 Report World::run() {
   log("seed {}: {}", scenario_.seed, describe(scenario_));
   if (scenario_.has_watchdog()) report_.counters["resets of healthy nodes"] = 0;
+  if (scenario_.witness) report_.counters[remaining_risks] = 0;
   if (scenario_.steps.empty())
     generate_steps();
   else
@@ -67,6 +70,8 @@ Event World::find_action(const Step& step) {
   for (const auto& action : episode_actions(host, step))
     if (action.name == step.action) return action.run;
   for (const auto& action : recovery_actions(host, step))
+    if (action.name == step.action) return action.run;
+  for (const auto& action : witness_actions(host, step))
     if (action.name == step.action) return action.run;
   auto faults = faults_of(host);
   std::ranges::move(lone_faults_of(host, step.time), std::back_inserter(faults));
@@ -163,6 +168,8 @@ void World::write_trace(const std::string& text) {
 
 void World::violation(Check check, const std::string& message) {
   if (failed()) return;
+  if (have_both_won_ && (check == Check::active_twice || check == Check::two_primaries || check == Check::lost_change))
+    return count("violations that the remaining risk of a witness excuses");
   log("VIOLATION {}: {}", name_of(check), message);
   if (scenario_.ignored.contains(check))
     ++report_.ignored[check];

@@ -81,6 +81,8 @@ class World {
   /// Milliseconds as a rule, and up to `longest` in `slow_percent` of the calls.
   [[nodiscard]] Duration draw_duration(std::uint64_t slow_percent, Duration longest);
   [[nodiscard]] Host& random_host() { return *nodes_[rng_.below(nodes_.size())]; }
+  /// Returns the other one of two nodes.
+  [[nodiscard]] Host& peer_of(const Host& host) { return &host == nodes_.front() ? *nodes_.back() : *nodes_.front(); }
   [[nodiscard]] bool planted(PlantedBug bug) const { return scenario_.bug == bug; }
   [[nodiscard]] bool failed() const { return report_.violation.has_value(); }
   void count(std::string_view event) { ++report_.counters[event]; }
@@ -113,7 +115,7 @@ class World {
   void save_for_restart(Host& host, controller::Output& output);
   void set_unmanaged(Host& host, std::set<std::string> resources);
   void store(Host& host, controller::Persist persist);
-  /// Runs `write` as soon as the disk of the host is not stalled. `schedule` is on_process or on_watchdog.
+  /// Runs `write` as soon as the disk of the host is not stalled. `schedule` is on_process or a similar function.
   void on_disk(Host& host, Duration delay, void (World::*schedule)(Host&, Duration, Event), const Event& write);
   void send_to_membership(Host& host, controller::Output& output);
   void exit_process(Host& host, const std::vector<std::string>& left_running);
@@ -210,6 +212,31 @@ class World {
   [[nodiscard]] bool can_get_proof(const Host& host);
   void observe_watchdogs();
   void check_reset(const Host& host);
+
+  // ---- the witness client in relevo-membershipd (witness_daemon.cpp)
+  void start_witness(Host& host);
+  /// Like on_watchdog(), for a daemon with a witness.
+  void on_witness(Host& host, Duration delay, Event event);
+  /// Returns null if there is no witness, or if the daemon is not running.
+  [[nodiscard]] witness::Client* witness_client(const Host& host);
+  void drive_witness(Host& host);
+  void perform_witness(Host& host, const witness::Output& output);
+  void check_hold(const Host& host, const std::optional<witness::Hold>& hold);
+
+  // ---- the faults and episodes of a witness (witness_episodes.cpp)
+  [[nodiscard]] std::vector<Fault> store_faults_of(Host& host);
+  void restore_store(Duration age);
+  [[nodiscard]] std::vector<Action> witness_actions(Host& host, const Step& step);
+  void witness_episode();
+  void store_outage_episode();
+  void lost_claim_episode();
+  void claim_episode();
+  /// Advances time. Every service must keep running, and the cluster must accept a change.
+  void require_service(Duration time);
+  /// Why the host could not claim the vote; empty if it could.
+  [[nodiscard]] std::string witness_obstacle(const Host& host);
+  /// Powers off the peer and runs `relevo quorum unblock`. Returns false if the client does not name that command.
+  bool unblock_witness(Host& host);
 
   // ---- faults (faults.cpp)
   [[nodiscard]] std::vector<Fault> faults_of(Host& host);
@@ -367,7 +394,7 @@ class World {
   struct Trial;
   void run_forecasts();
   /// Returns a node whose snapshot a command could read, or null.
-  [[nodiscard]] Host* witness();
+  [[nodiscard]] Host* synced_host();
   void vary_configuration();
   void plant_defects();
   /// Returns nothing if the drawn event is not possible now.
@@ -394,6 +421,7 @@ class World {
   Bus bus_;
   Instant now_{};
   std::multimap<Instant, Event> events_;
+  WitnessStore store_{now_, std::bind_front(&World::after, this), Rng(scenario_.seed).fork(9)};
   std::map<NodeId, Host> hosts_;  ///< includes one host that is not in the node list at first
   std::vector<Host*> nodes_;      ///< the hosts in the node list
   std::uint64_t topology_ = 0;    ///< counts the changes of who reaches whom
@@ -417,6 +445,7 @@ class World {
   std::pair<const Host*, int> race_loser_{};
   bool is_calm_ = false;  ///< agents and devices need at most a second
   bool is_recovering_ = false;
+  bool have_both_won_ = false;  ///< the remaining risk of a witness has occurred since the cluster last settled
   bool is_direct_cable_dead_ = false;  ///< the node at one end stays down, so the other has no carrier either
   bool counts_unmanaged_addresses_ = false;
   bool may_discard_changes_ = false;  ///< the administrator has continued without a node that may have the newer CIB
@@ -430,6 +459,8 @@ class World {
   std::string planned_work_;       ///< likewise, the command that may stop resources, but must cause no fence or reset
 };
 
+/// The ID of the arbiter or the witness.
+inline constexpr std::uint64_t device_id = 1;
 /// The lifetime of a virtual IP that is not renewed.
 inline constexpr Duration address_lease = 2s;
 /// The arbiter withholds its vote from the others for this long after a node falls silent: the lease plus a quarter.

@@ -8,7 +8,7 @@ namespace relevo::sim {
 void Story::apply(const Fault& fault) {
   world_.tell("* {}", text_of(fault));
   const bool struck = apply_to_host(fault) || apply_to_network(fault) || apply_to_people(fault) || apply_to_operators(fault) ||
-                      apply_to_arbiter(fault) || attack(fault);
+                      apply_to_arbiter(fault) || apply_to_device(fault) || attack(fault);
   if (struck) coverage_.hit(fmt::format("fault: {}", name(fault.kind)));
 }
 
@@ -38,7 +38,11 @@ bool Story::apply_to_host(const Fault& f) {
       world_.pause(f.node, true);
       later(f.span, [this, node = f.node] { world_.pause(node, false); });
       return runs;
-    case FaultKind::freeze: world_.freeze(f.node, f.span); return awake;
+    case FaultKind::freeze:
+      // The lease of an arbiter's vote needs a clock that runs. A witness has no lease.
+      if (options_.with_device && !world_.config(f.node).quorum.device.witness) return false;
+      world_.freeze(f.node, f.span);
+      return awake;
     case FaultKind::all_restart:
       for (const auto node : everyone())
         later(Duration{rng_.between(0, f.span.count())}, [this, node] { shut(node, 20ms); });

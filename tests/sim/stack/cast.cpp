@@ -77,6 +77,33 @@ void draw_quorum(Rng& rng, Cast& cast, Plant plant, Coverage& coverage) {
 
 }  // namespace
 
+std::string draw_device(Rng& rng) {
+  const auto kind = rng.below(6), id = rng.next();
+  if (kind == 0) return {};
+  if (kind == 1) return " device {\n  model: net\n  net {\n   host: arbiter\n   algorithm: ffsplit\n  }\n }\n";
+  return fmt::format(
+      " device {{\n  model: witness\n  witness {{\n   type: directory\n   location: /witness\n   id: {:x}\n"
+      "   check_interval: {}\n  }}\n }}\n",
+      id, rng.chance(1, 2) ? 1000 : 300'000);
+}
+
+Cast draw_device_cast(Rng& rng, std::uint64_t seed, Coverage& coverage) {
+  Cast cast;
+  auto& o = cast.world;
+  o.seed = seed;
+  o.nodes = cast.total_votes = 2;
+  o.arbiter = true;
+  o.quorum = draw_device(rng);
+  draw_links(rng, o, coverage);
+  draw_weather(rng, o.network);
+  if (rng.chance(1, 3)) o.clock_ppm = 20'000;
+  cast.has_fencing = rng.chance(1, 2);
+  // A late claim takes 30 s.
+  cast.length = 1s * (rng.chance(1, 4) ? rng.between(40, 120) : rng.between(3, 20));
+  cast.chat_gap = cast.length / 100;
+  return cast;
+}
+
 Cast draw_cast(Rng& rng, std::uint64_t seed, Plant plant, Coverage& coverage) {
   Cast cast;
   auto& o = cast.world;

@@ -117,9 +117,22 @@ void ViewChecker::after_step(Instant now) {
     }
     for (const auto& [b, nb] : nodes_) {
       if (!nb.quorum.in_doubt || !world_.is_running(b) || world_.is_asleep(b)) continue;
+      if (nb.quorum.witness && has_fencing) continue;
       if (are_disjoint(na.quorum.members, nb.quorum.members)) judge_.broken(now, "Q1: node {} is in doubt while node {} is quorate without it", b, a);
     }
   }
+}
+
+void ViewChecker::on_hold(std::uint32_t node, VoteChecker::Verdict verdict) {
+  using Verdict = VoteChecker::Verdict;
+  if (verdict == Verdict::correct) coverage_.hit("witness: a claim was won");
+  // With one expected vote, a node unblocks itself even if its peer is running.
+  if (said_to_be_all.contains(1)) return;
+  if (verdict == Verdict::two_holders) judge_.broken(world_.now(), "W1: node {} has won the vote that its peer holds", node);
+  if (verdict == Verdict::stale_holder) judge_.broken(world_.now(), "W1: node {} has won the vote, although its peer had it last", node);
+  if (verdict != Verdict::remaining_risk) return;
+  coverage_.hit("witness: both nodes won after the store lost a claim");
+  two_node = true;
 }
 
 std::uint32_t ViewChecker::votes_in_reach(std::uint32_t id) const {
@@ -131,7 +144,7 @@ std::uint32_t ViewChecker::votes_in_reach(std::uint32_t id) const {
   }
   // As long as the arbiter is there its vote may count, whatever it weighs.
   const auto* arbiter = world_.arbiter();
-  if (arbiter != nullptr && arbiter->is_running()) votes += world_.nodes();
+  if (quorum(id).witness ? world_.has_hold(id) : arbiter != nullptr && arbiter->is_running()) votes += world_.nodes();
   return votes;
 }
 

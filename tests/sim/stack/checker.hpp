@@ -129,6 +129,13 @@ class ViewChecker {
   void expect_calm(unsigned n) { calm_left_.clear(), calm_ = n; }
   void allow_any_number() { calm_.reset(); }
 
+  /// W1: only one node holds the vote of a witness, and that node is not stale.
+  void on_hold(std::uint32_t node, VoteChecker::Verdict verdict);
+  /// Returns the last view that the node has told its clients.
+  [[nodiscard]] const QuorumView& quorum(std::uint32_t node) const { return nodes_.at(node).quorum; }
+
+  /// The winner of a witness's vote then does not wait for the end of its peer's doubt.
+  bool has_fencing = false;
   /// Two halves may both be quorate: that is what two_node means.
   bool two_node = false;
   /// Expected votes may fall to this: the least that an operator or the rules allow.
@@ -230,6 +237,7 @@ class Checker : public Observer {
   [[nodiscard]] const std::optional<std::string>& broken() const { return judge_.verdict(); }
   void on_key_answer(std::uint32_t, bool done) override { coverage_.hit(done ? "keys: a rotation was done" : "keys: a rotation failed"); }
   void on_reload(std::uint32_t, std::string_view how) override { coverage_.hit(fmt::format("change: {}", how)); }
+  void on_hold(std::uint32_t node, VoteChecker::Verdict verdict) override { views.on_hold(node, verdict); }
   Judge& judge() { return judge_; }
   /// A client's request that was not taken: how the story hears of it.
   std::function<void(std::uint32_t node, stack::ClientId client, std::uint64_t tag)> on_rejected;

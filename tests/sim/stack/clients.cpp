@@ -4,11 +4,14 @@
 namespace relevo::sim {
 
 void Story::boot(std::uint32_t node) {
-  if (world_.is_running(node)) return;
+  if (world_.is_running(node) || world_.now() < off_until_[node]) return;
+  // Half of the starts follow a reboot.
+  if (options_.with_device && rng_.chance(1, 2)) world_.delete_hold(node);
   world_.start(node);
   talkers_[node].clear();
   if (!world_.is_running(node)) return;
   talker(node, "alpha");
+  if (options_.with_device) talker(node, witness::manager_group);
   if (chat_rng_.chance(1, 2)) talker(node, "beta");
 }
 

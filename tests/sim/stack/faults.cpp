@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <array>
+#include <span>
 
 namespace relevo::sim {
 
@@ -75,6 +76,14 @@ constexpr std::array<Sort, fault_kinds> sorts{{
     {F::arbiter_torn_record, "arbiter restarts with a torn record", 2, {10, 500}},
     {F::arbiter_unreachable, "arbiter out of reach of a node", 4, {50, 2000}},
     {F::arbiter_disk_full, "arbiter's disk full", 2, {50, 800}},
+    {F::store_down, "store outage", 10, {50, 8000}},
+    {F::store_slow, "slow store", 10, {50, 8000}},
+    {F::store_unreliable, "unreliable store", 10, {50, 8000}},
+    {F::store_restored, "store restored from a backup", 10, {50, 10000}},
+    {F::vote_needed, "a resource manager needs the vote", 8, {50, 3000}},
+    {F::long_split, "long split", 25, {1000, 60000}},
+    {F::change_device, "device added, replaced or removed", 20, {0, 0}},
+    {F::unblock, "quorum unblock", 6, {0, 0}},
 }};
 
 const Sort& sort_of(FaultKind kind) {
@@ -83,9 +92,9 @@ const Sort& sort_of(FaultKind kind) {
   return sorts.front();
 }
 
-const Sort& pick(Rng& rng) {
+const Sort& pick(Rng& rng, std::size_t kinds) {
   unsigned total = 0;
-  for (const auto& sort : sorts) total += sort.weight;
+  for (const auto& sort : std::span(sorts).first(kinds)) total += sort.weight;
   auto at = rng.below(total);
   for (const auto& sort : sorts) {
     if (at < sort.weight) return sort;
@@ -102,11 +111,11 @@ std::string text_of(const Fault& f) {
                      to_ms(f.span), f.amount);
 }
 
-std::vector<Fault> draw_faults(Rng rng, std::uint32_t nodes, std::uint8_t links, Duration length) {
+std::vector<Fault> draw_faults(Rng rng, std::uint32_t nodes, std::uint8_t links, Duration length, bool with_device) {
   std::vector<Fault> faults;
-  const auto pace = rng.between(40, 600) * 2'000'000;  // some runs are calm and some are hell
+  const auto pace = rng.between(40, 600) * (with_device ? length.count() / 2000 : 2'000'000);  // some runs are calm and some are hell
   for (Duration at{}; at < length;) {
-    const auto& sort = pick(rng);
+    const auto& sort = pick(rng, with_device ? fault_kinds : general_fault_kinds);
     Fault f{.at = at, .kind = sort.kind};
     f.node = static_cast<std::uint32_t>(1 + rng.below(nodes));
     f.other = static_cast<std::uint32_t>(1 + rng.below(nodes));

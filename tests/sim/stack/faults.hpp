@@ -26,8 +26,11 @@ enum class FaultKind : std::uint8_t {
   message_storm, huge_message, join_storm, expected_votes, cancel_wait_for_all,
   rotate_key, rotate_key_with_force, rotate_and_crash, change_timers, change_refused, change_and_crash, remove_node, ask_to_leave,
   arbiter_crash, arbiter_without_record, arbiter_torn_record, arbiter_unreachable, arbiter_disk_full,
+  // only in the stories of two nodes with a device
+  store_down, store_slow, store_unreliable, store_restored, vote_needed, long_split, change_device, unblock,
 };
-constexpr std::size_t fault_kinds = static_cast<std::size_t>(FaultKind::arbiter_disk_full) + 1;
+constexpr std::size_t general_fault_kinds = static_cast<std::size_t>(FaultKind::store_down);
+constexpr std::size_t fault_kinds = static_cast<std::size_t>(FaultKind::unblock) + 1;
 [[nodiscard]] std::string_view name(FaultKind kind);
 
 struct Fault {
@@ -41,6 +44,6 @@ struct Fault {
 [[nodiscard]] std::string text_of(const Fault& fault);
 
 /// A run's faults, in order of time. How many and which is drawn from the seed alone.
-[[nodiscard]] std::vector<Fault> draw_faults(Rng rng, std::uint32_t nodes, std::uint8_t links, Duration length);
+[[nodiscard]] std::vector<Fault> draw_faults(Rng rng, std::uint32_t nodes, std::uint8_t links, Duration length, bool with_device);
 
 }  // namespace relevo::sim

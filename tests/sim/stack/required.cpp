@@ -44,7 +44,7 @@ constexpr std::string_view others[] = {
 std::vector<std::string_view> all_kinds() {
   static std::vector<std::string> faults;
   std::vector<std::string_view> kinds;
-  for (std::size_t i = 0; i < fault_kinds; ++i) faults.push_back("fault: " + std::string(name(static_cast<FaultKind>(i))));
+  for (std::size_t i = 0; i < general_fault_kinds; ++i) faults.push_back("fault: " + std::string(name(static_cast<FaultKind>(i))));
   for (const auto& fault : faults) kinds.emplace_back(fault);
   kinds.insert(kinds.end(), std::begin(others), std::end(others));
   return kinds;

@@ -129,6 +129,7 @@ void World::on_reload(std::uint32_t node, const stack::Applied& applied) {
     auto& host = hosts_.at(node);
     host.config = applied.settings->config;
     if (!applied.text.empty()) host.file = applied.text;
+    follow_device(node, host.config.quorum.device);
   });
   if (observer_ != nullptr) observer_->on_reload(node, applied.id ? "applied" : "taken over");
 }
@@ -148,6 +149,12 @@ bool World::propose(std::uint32_t node, const std::string& text) {
   const auto output = ask(node, stack::Propose{reload::in_force_of(*config), text});
   if (output.refused) tell("n{} refuses the change: {}", node, output.refused->message);
   return !output.refused;
+}
+
+void World::follow_device(std::uint32_t node, const config::DeviceConfig& device) {
+  const bool uses_arbiter = arbiter_ && device.configured && !device.witness;
+  if (!std::exchange(hosts_.at(node).uses_arbiter, uses_arbiter) && uses_arbiter)
+    input(node, stack::ArbiterToken{ArbiterHost::token()});
 }
 
 void World::use_arbiter() {

@@ -15,11 +15,12 @@ constexpr unsigned rings_in_calm = 1;
 
 Story::Story(std::uint64_t seed, Coverage& coverage, const RunOptions& options)
     : coverage_(coverage), options_(options), seed_(seed), rng_(seed * 7919), chat_rng_(seed * 104729 + 1),
-      cast_(draw_cast(rng_, seed, options.plant, coverage)), world_(cast_.world), checker_(world_, coverage, options.plant) {
+      cast_(options.with_device ? draw_device_cast(rng_, seed, coverage) : draw_cast(rng_, seed, options.plant, coverage)), world_(cast_.world), checker_(world_, coverage, options.plant) {
   world_.observe(&checker_);
   world_.trace = options.trace;
   begin_ = world_.now();
   auto& views = checker_.views;
+  views.has_fencing = cast_.has_fencing;
   views.two_node = cast_.two_node;
   views.wait_for_all = cast_.wait_for_all;
   views.least_expected = cast_.least_expected != 0 ? cast_.least_expected : cast_.total_votes;
@@ -117,6 +118,9 @@ void Story::make_peace() {
     world_.slow_disk(node, {});
     world_.fill_disk(node, false);
     world_.refuse_changes(node, false);
+    world_.store_path(node) = {};
+    // Only the next cycle finds that the store was restored.
+    if (options_.with_device && !world_.is_asleep(node)) world_.input(node, stack::CheckWitness{});
   }
   if (auto* arbiter = world_.arbiter(); arbiter != nullptr) {
     arbiter->mend();
@@ -134,6 +138,8 @@ std::optional<std::string> Story::not_whole() const {
     if (!world_.status(node).quorum.quorate) return fmt::format("node {} is not quorate: {}", node, world_.status(node).quorum.reason);
   for (const auto node : insiders()) {
     const auto& status = world_.status(node);
+    if (options_.with_device && status.quorum.device_configured && !status.quorum.device_vote)
+      return fmt::format("node {} lacks the vote of the device", node);
     if (status.configuration.under_way)
       return fmt::format("a change of the configuration is under way at node {}", node);
     if (status.keys.state != "settled") return fmt::format("the keys of node {} are {}: {}", node, status.keys.state, status.keys.problem);
@@ -165,19 +171,23 @@ void Story::count_what_happened() {
 }
 
 Outcome Story::run() {
-  auto faults = options_.faults ? *options_.faults : draw_faults(rng_.fork(3), world_.nodes(), cast_.world.links, cast_.length);
+  auto faults = options_.faults ? *options_.faults : draw_faults(rng_.fork(3), world_.nodes(), cast_.world.links, cast_.length, options_.with_device);
   open();
   schedule(faults);
   schedule_chatter();
   schedule_look();
+  if (options_.with_device) schedule_reports();
   world_.run(cast_.length);
   std::optional<std::string> stuck;
   if (!checker_.broken()) {
     make_peace();
+    // Two nodes can still be in one ring when the last split has yet to be detected.
+    if (options_.with_device) world_.run(1s);
     stuck = settle();
   }
   if (!stuck && !checker_.broken()) checker_.groups.finish();
   if (!stuck && !checker_.broken()) checker_.libraries.finish();
+  if (!stuck && !checker_.broken() && options_.with_device) stuck = fail_over();
   count_what_happened();
   Outcome outcome{.code = 0, .text = {}, .digest = world_.digest(), .faults = std::move(faults)};
   if (const auto broken = checker_.broken() ? checker_.broken() : world_.broken()) {

@@ -24,6 +24,7 @@ struct RunOptions {
   std::function<void(const std::string&)> trace;
   /// Instead of what the seed would draw: a part of it.
   std::optional<std::vector<Fault>> faults;
+  bool with_device = false;  ///< two nodes with a witness or an arbiter
 };
 
 [[nodiscard]] Outcome run_story(std::uint64_t seed, Coverage& coverage, const RunOptions& options);

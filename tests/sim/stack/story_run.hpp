@@ -69,6 +69,13 @@ class Story {
   void mute_in_commit(const Fault& fault, int looks);
   void later(Duration after, std::function<void()> task);
 
+  // devices.cpp: two nodes with a witness or an arbiter
+  void schedule_reports();
+  [[nodiscard]] bool apply_to_device(const Fault& fault);
+  [[nodiscard]] bool change_device(const Fault& fault);
+  [[nodiscard]] bool unblock(std::uint32_t node);
+  [[nodiscard]] std::optional<std::string> fail_over();
+
   Coverage& coverage_;
   const RunOptions& options_;
   std::uint64_t seed_;
@@ -78,6 +85,7 @@ class Story {
   World world_;
   Checker checker_;
   std::map<std::uint32_t, std::vector<Talker>> talkers_;
+  std::map<std::uint32_t, Instant> needs_vote_until_, off_until_;
   MessageId said_ = 0;
   Instant begin_{};
   std::uint64_t keys_asked_ = 0;

@@ -55,6 +55,7 @@ void World::start(std::uint32_t node) {
   o.self = NodeId{node};
   o.config = host.config;
   o.config_text = host.file;
+  o.witness_files = host.witness_files;
   auto keys = seal::read_key_file(host.key_file, "key");
   RELEVO_ASSERT(keys.has_value(), "{}", keys ? "" : keys.error().message);
   o.key = std::move(*keys);
@@ -63,7 +64,7 @@ void World::start(std::uint32_t node) {
   RELEVO_ASSERT(made.has_value(), "{}", made ? "" : made.error().message);
   host.stack = std::move(*made);
   host.last_client = 0;
-  host.paused = host.doomed = host.must_leave = false;
+  host.paused = host.doomed = host.must_leave = host.uses_arbiter = false;
   host.gate = {};
   host.being_written.reset();
   host.frozen_until = {};
@@ -74,7 +75,7 @@ void World::start(std::uint32_t node) {
   if (observer_ != nullptr) observer_->on_boot(node, now_);
   if (options_.forget_disk) return input(node, stack::Start{0, 1000});
   input(node, stack::Start{host.stored, options_.first_ring_seq + 1000 + static_cast<std::uint64_t>(to_ms(now_.time_since_epoch()))});
-  if (arbiter_ && host.stack != nullptr) input(node, stack::ArbiterToken{ArbiterHost::token()});
+  follow_device(node, host.config.quorum.device);
 }
 
 void World::copy_file(std::uint32_t from, std::uint32_t to) {
@@ -158,6 +159,7 @@ stack::Output World::ask(std::uint32_t node, const stack::Input& in) {
 
 /// As the daemon does it: the disk, the packets, what clients hear.
 void World::perform(std::uint32_t node, stack::Output output) {
+  perform_witness(node, output.witness);
   auto& gate = hosts_.at(node).gate;
   const bool waits = gate.is_busy() || must_wait(node, output);
   if (hosts_.at(node).stack != nullptr) emit(node, waits ? gate.keep(std::move(output)) : std::move(output));

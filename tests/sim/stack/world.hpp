@@ -20,6 +20,7 @@
 #include "tests/sim/stack/clock.hpp"
 #include "tests/sim/stack/net.hpp"
 #include "tests/sim/stack/setup.hpp"
+#include "tests/sim/witness/store.hpp"
 
 namespace relevo::sim {
 
@@ -60,6 +61,7 @@ class Observer {
   virtual void on_key_answer(std::uint32_t, bool) {}
   /// How a change of the configuration went on a node: applied, taken over, aborted, must leave.
   virtual void on_reload(std::uint32_t, std::string_view) {}
+  virtual void on_hold(std::uint32_t, VoteChecker::Verdict) {}
 };
 
 class World : private seal::Random {
@@ -82,7 +84,7 @@ class World : private seal::Random {
   void pause(std::uint32_t node, bool on);
   /// The whole machine stands still, its clock too (a virtual machine that is moved).
   void freeze(std::uint32_t node, Duration time);
-  void lose_disk(std::uint32_t node) { hosts_.at(node).stored = 0; }
+  void lose_disk(std::uint32_t node);
   /// Writes take so long; what follows from a ring number waits for it. With 0 the disk is as fast as ever again, and what it was
   /// busy with is done.
   void slow_disk(std::uint32_t node, Duration time);
@@ -109,6 +111,13 @@ class World : private seal::Random {
   [[nodiscard]] const ArbiterHost* arbiter() const { return arbiter_.get(); }
   /// Connects a client and gives its number.
   stack::ClientId connect(std::uint32_t node);
+
+  // The witness.
+  [[nodiscard]] StorePath& store_path(std::uint32_t node) { return hosts_.at(node).store_path; }
+  void restore_stores(Duration age);
+  /// Deletes the file with the vote, as a reboot does.
+  void delete_hold(std::uint32_t node);
+  [[nodiscard]] bool has_hold(std::uint32_t node) const { return hosts_.at(node).witness_files.hold.has_value(); }
 
   // The network.
   [[nodiscard]] Net& net() { return net_; }
@@ -176,6 +185,10 @@ class World : private seal::Random {
     stack::ClientId last_client = 0;
     std::uint64_t wake = 0;  ///< the version of the deadline that counts
     std::vector<Note> notes;
+    bool uses_arbiter = false;
+    stack::WitnessFiles witness_files;
+    Instant saved_at{};  ///< the end of the last write of the witness's state
+    StorePath store_path;
   };
   struct Timed {
     Instant when;
@@ -215,6 +228,11 @@ class World : private seal::Random {
   void on_reload(std::uint32_t node, const stack::Applied& applied);
   void on_reload(std::uint32_t node, const stack::MustLeave& leave);
   void use_arbiter();
+  /// Gives the node its token if `device` is an arbiter, and the previous device was none.
+  void follow_device(std::uint32_t node, const config::DeviceConfig& device);
+  // witness_shell.cpp
+  [[nodiscard]] WitnessStore& store_of(const config::WitnessConfig& config);
+  void perform_witness(std::uint32_t node, const witness::Output& output);
   void mix(std::uint64_t value) { digest_ = (digest_ ^ value) * 0x100000001b3ULL; }
   void mix_event(const stack::ClientEvent& event);
 
@@ -224,6 +242,7 @@ class World : private seal::Random {
   Instant now_{1s};
   Setup setup_;  ///< the newest file that anybody has written
   std::unique_ptr<ArbiterHost> arbiter_;
+  std::map<std::string, WitnessStore> stores_;  ///< by the ID of the witness
   std::map<std::uint32_t, Host> hosts_;
   std::map<Address, std::pair<std::uint32_t, std::uint8_t>> places_;  ///< who listens where
   std::map<std::uint32_t, std::vector<Timed>> asleep_;  ///< packets in the socket of a host that does not run

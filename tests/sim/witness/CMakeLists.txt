@@ -1,0 +1,1 @@
+relevo_test_library(relevo_sim_witness SOURCES store.cpp vote_checker.cpp DEPS relevo_membership_witness)
