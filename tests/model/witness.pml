@@ -41,7 +41,7 @@
 #define DEADLINE 1
 #define LATE 2     /* longer than the one tick within which a holder checks its records */
 #define LIFETIME 2 /* of a proof, and also the wait of a fence */
-#define RECOVERY 6
+#define RECOVERY 8
 
 #define author(record) ((record) % 4)
 #define peer(n) (1 - n)
@@ -289,7 +289,8 @@ end:
 
   /* Faults */
   :: d_step { may_fail && is_up[n] && !is_at_risk -> faults++; power_off(n); check() }
-  :: d_step { !is_calm && !is_up[n] -> is_up[n] = true; check() }
+  /* A last node that has missed its deadline is reset, and one of the nodes boots. */
+  :: d_step { !is_up[n] && (!is_calm || !is_up[peer(n)] && !is_last_loss) -> is_up[n] = true; check() }
 #ifndef RESTORE
   :: d_step { may_fail && is_up[n] -> faults++; holds[n] = holds[n] && plant != 9; end_daemon(n); check() }
   :: d_step { may_fail && together && !misses_change[n] && !is_at_risk ->  /* a change that the peer cannot store */

@@ -38,6 +38,7 @@ STEPS = [
     # Each part has its own seeds: 1001 and up, 2001 and up, and so on.
     *parts("simulation.fencing", 8, "{build}/tests/relevo_sim_cluster --fencing --hours 250 --jobs 2 {part}001"),
     *parts("simulation.watchdog", 10, "{build}/tests/relevo_sim_cluster --watchdog --hours 100 --jobs 2 {part}001"),
+    *parts("simulation.witness", 2, "{build}/tests/relevo_sim_cluster --witness --hours 250 --jobs 2 {part}001"),
 
     Step("simulation.forecasts", "{build}/tests/relevo_sim_cluster --forecasts --jobs 2 1 1700"),
     Step("simulation.removed_fixes", "python3 tests/sim/cluster/removed_fixes.py {build}"),
