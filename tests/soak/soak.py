@@ -28,7 +28,7 @@ SKIP_EXIT_CODE = 77
 # The second form is how run_tests.py lists a skipped test.
 SKIP_LINE = re.compile(r"^\s*(?:[Ss]kipped: *|SKIPPED )(\S.*)$", re.MULTILINE)
 CLEANUP_SECONDS = 120
-PYTHON_PATH = ("tests/support", "tests/system/chaos", "tests/system/mixed", "tests/system/units")
+PYTHON_PATH = ("tests/support", "tests/system/chaos", "tests/system/watchdog", "tests/system/mixed", "tests/system/units")
 NOT_PROGRAMS = (":!docs", ":!tests", ":!.ci", ":!*.md")  # pathspecs of Git
 Record = dict[str, Any]
 received_signals: list[int] = []

@@ -21,6 +21,7 @@ CORPUS = "../shared/corpus"
 GUEST_TOOLS = ("qemu-system-x86_64", "/usr/lib/qemu/virtiofsd", "busybox", "cpio")
 FUZZ_TARGETS = sorted(path.name for path in (SOURCE / "tests/fuzz/corpus").iterdir())
 WATCHDOG_CHECKS = ("stalled_feed", "arbiter", "one_disk", "three_disks")
+WITNESS_CASES = ("watchdog", "unfenced", "disturbances", "stale_node", "store_process", "no_late_claim", "stop_all", "faulty_store", "lost_claim")
 
 
 def parts(name: str, count: int, command: str) -> list[Step]:
@@ -48,6 +49,7 @@ STEPS = [
     Step("chaos.supervisor", f"{SYSTEM}/chaos/chaos.py --supervisor --clusters 3,2a,2,2f,3f,2wd --jobs 2 --rounds 90"),
     *parts("chaos.fencing", 5, f"{SYSTEM}/chaos/chaos.py --fencing --jobs 5 --rounds 100"),
     *parts("chaos.watchdog", 3, f"{SYSTEM}/chaos/chaos.py --watchdog --jobs 5 --rounds 100"),
+    *parts("chaos.witness", 2, f"{SYSTEM}/chaos/chaos.py --witness --jobs 4 --rounds 100"),
     Step("chaos.addresses", f"{SYSTEM}/chaos/addresses.py"),
     Step("chaos.provider_outage", f"{SYSTEM}/vip/routed.py outage"),
     Step("chaos.long_outages", f"{SYSTEM}/chaos/chaos.py --clusters 2f,2af,3f --only device_outage --slow 100 --jobs 5 --rounds 15"),
@@ -75,6 +77,7 @@ STEPS = [
     Step("watchdog.load", f"{SYSTEM}/watchdog/self_fencing.py --only load"),
     Step("watchdog.short_disturbances", f"{SYSTEM}/watchdog/self_fencing.py --only short_disturbances --runs 20"),
     Step("watchdog.timeout_and_stop", f"{SYSTEM}/watchdog/self_fencing.py --only longer_timeout clean_stop"),
+    *(Step(f"witness.{case}", f"{SYSTEM}/witness_failover/failover.py {case} --runs 20 --outage 600") for case in WITNESS_CASES),
     Step("watchdog.earlier_release", f"{SYSTEM}/watchdog/earlier_release.py"),
     Step("watchdog.sbd_migration", f"{SYSTEM}/sbd/migration.py"),
 

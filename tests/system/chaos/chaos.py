@@ -1,8 +1,8 @@
 """Injects random faults into real clusters and checks each cluster after every round. A seed repeats a run.
 
-A cluster is named by its number of nodes and these letters: a for an arbiter, f for power fencing, s for storage
-fencing, w for watchdog fencing, and one d for each SBD disk. The rounds are divided among the clusters.
-The nodes run systemd with the packaged units.
+A cluster is named by its number of nodes and these letters: a for an arbiter, b for a witness in a bucket, f for power
+fencing, s for storage fencing, w for watchdog fencing, and one d for each SBD disk.
+The rounds are divided among the clusters. The nodes run systemd with the packaged units.
 """
 import argparse
 import contextlib
@@ -25,16 +25,19 @@ from cluster import SERVICES, THINGS, Cluster
 from faults import CAN_MEET, FAULTS, SUPERVISOR, UNDER_SYSTEMD
 from fenced_cluster import FencedCluster
 from lab_hosts import now
+from lab_witness import LabWitness, need_witness
 from labkit import main
 from outages import outages_for
 from stalled_disk import StallableDisk, need_stallable_disk
 from testhosts import need_systemd
 from watchdog_cluster import WatchdogCluster
+from witness_faults import STORE_FAULTS, STORE_OUTAGES
 
 LONG_OUTAGES = 8  # the device is away in few rounds, so --slow counts this many times for the length of its outages
 GRACE = 5  # seconds after a fault within which a host that could not act has let go of what it had
 # A cluster that is listed twice gets twice as many rounds. Half of all rounds have two nodes with fencing.
 WITHOUT_FENCING, WITH_FENCING, WITH_WATCHDOG = "3,2a,5,2", "2f,3f,2af,5f,2f,3s,2af,2f,2af", "2wd,3w,2aw,5w,2wd,3wddd,2aw"
+WITH_WITNESS = "2bw,2bf,2bw,2bw"
 
 
 class Round:
@@ -204,13 +207,15 @@ def has_fencing(kind: str) -> bool:
 
 
 def make_cluster(kind: str, options: argparse.Namespace) -> Cluster | FencedCluster:
-    nodes, arbiter = int(kind.rstrip("afswd")), "a" in kind
+    nodes, arbiter = int(kind.rstrip("abfswd")), "a" in kind
     systemd, timeout = not options.supervisor, options.slowest + 20
     if not has_fencing(kind):
         return Cluster(nodes, arbiter, systemd)
     cluster = (WatchdogCluster(nodes, arbiter, kind.count("d"), timeout, systemd) if "w" in kind
                else FencedCluster(nodes, arbiter, kind.endswith("s"), timeout, systemd))
     cluster.long_outages = min(1, LONG_OUTAGES * options.slow / 100)
+    if "b" in kind:
+        cluster.witness = LabWitness(cluster.lab)
     if options.stalls:
         cluster.disk = StallableDisk(cluster.lab, cluster.nodes[0])
     return cluster
@@ -296,6 +301,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--fencing", dest="clusters", action="store_const", const=WITH_FENCING, help="use only the clusters with a fence device")
     parser.add_argument("--watchdog", dest="clusters", action="store_const", const=WITH_WATCHDOG,
                         help="use only the clusters with watchdog fencing")
+    parser.add_argument("--witness", dest="clusters", action="store_const", const=WITH_WITNESS, help="use clusters with a witness, which need MinIO")
     parser.add_argument("--supervisor", action="store_true", help="run the daemons under the built-in supervisor instead of systemd")
     parser.add_argument("--no-stalls", dest="stalls", action="store_false", help="never stall a state directory, which needs loop devices")
     parser.add_argument("--jobs", type=int, default=min(8, 2 * len(os.sched_getaffinity(0))),
@@ -309,10 +315,13 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--keep", default="", metavar="FOLDER", help="save the logs of failed rounds here")
     options = parser.parse_args()
     options.kinds = options.clusters.split(",")
+    if any("b" in kind and kind not in WITH_WITNESS.split(",") for kind in options.kinds):
+        parser.error("a witness needs two nodes with fencing: use 2bw or 2bf")
     if options.only:
         def knows_faults(kind: str) -> bool:
             disk_faults = fencing_faults.DISK_FAULTS if "d" in kind else []
-            outages = outages_for(int(kind.rstrip("afswd")), kind.endswith("f"), options.stalls)
+            outages = outages_for(int(kind.rstrip("abfswd")), kind.endswith("f"), options.stalls)
+            outages += STORE_FAULTS + STORE_OUTAGES if "b" in kind else []
             faults = fencing_faults.FAULTS + administrator.COMMANDS + disk_faults + outages if has_fencing(kind) else unfenced_faults(options)
             return set(options.only.split(",")) <= {fault.__name__ for fault in faults}
         options.kinds = list(filter(knows_faults, options.kinds))
@@ -327,6 +336,8 @@ def test() -> None:
         need_systemd()
     if options.stalls and any(map(has_fencing, options.kinds)):
         need_stallable_disk()
+    if "b" in options.clusters:
+        need_witness()
     options.keep = options.keep or tempfile.mkdtemp(prefix="relevo-chaos-")
     print(f"seed {options.seed}", flush=True)
     labs = max(len(options.kinds), options.jobs)

@@ -13,6 +13,7 @@ from changes import Changes
 from fence_device import FenceDevice
 from host_logs import HostLogs
 from lab_hosts import Hosts, full_name, now, read_text
+from lab_witness import LabWitness
 from labkit import RELEVO, Lab, undisturbed
 from stalled_disk import StallableDisk
 
@@ -55,6 +56,9 @@ class FencedCluster:
         self.lab = Lab(nodes=nodes, systemd=systemd)
         self.logs = HostLogs(self.lab)
         self.disk: StallableDisk | None = None  # set it before the cluster is entered
+        self.witness: LabWitness | None = None  # the same
+        self.store_fault_ends = 0.0  # the end of the last fault of the witness's store
+        self.may_unblock = False  # the witness must refuse the claim of the only running node
         self.long_outages = 0.0  # the share of the fence device's outages that last for minutes
         self.nodes: list[str] = self.lab.nodes()
         self.arbiter, self.storage, self.timeout = arbiter, storage, f"{timeout:.0f}s"
@@ -100,6 +104,9 @@ class FencedCluster:
             arbiter = self.lab.add_arbiter()
             self.cleanup.callback(arbiter.wait)
             self.cleanup.callback(arbiter.terminate)
+        if self.witness:
+            # A periodic check would repair a restored store at a time that the faults do not know.
+            self.cleanup.enter_context(self.witness).add(check_interval=3600)
         self.install_fence_agent("fence_chaos", "storage" if self.storage else "power")
         self.configure()
         if problems := self.settle():
@@ -194,6 +201,8 @@ class FencedCluster:
             for state in ("synced", "quorate", "idle"):
                 if not snapshot.get(state):
                     return f"{node} is not {state}" if snapshot else f"relevo-resmgrd on {node} does not answer"
+            if self.witness and "witness.votes" not in str(snapshot.get("typed_quorum_reason")):
+                return f"the witness is not ready on {node}: {snapshot['quorum_reason']}"
             cibs.add(snapshot["cib"])
         if len(cibs) > 1:
             return "the nodes have different CIBs"
@@ -202,6 +211,14 @@ class FencedCluster:
         if len(online) != len(self.nodes):
             return f"only {online} are online"
         return "a fence agent is running" if self.device.active else ""
+
+    def check_witness(self) -> list[str]:
+        """Replaces the periodic check of the witness, so that the next round begins with an intact store."""
+        if not self.witness or self.store_fault_ends < now():
+            return []
+        self.store_fault_ends = now()
+        self.witness.check()
+        return self.settle()
 
     def usable_nodes(self) -> int:
         return len(self.nodes)
@@ -246,6 +263,8 @@ class FencedCluster:
                     for entry in self.trace(since, "double")]
         problems += [f"NEEDLESS FENCE: {call.caller} fenced {call.target} although {call.problem}"
                      for call in self.device.calls if call.at >= since and call.problem]
+        if self.witness and self.witness.take_double_holds():
+            problems.append("TWO HOLDERS: both nodes held the witness's vote")
         return problems + [f"{node}: {line}" for node in self.nodes for line in self.logs.new_lines(node) if BAD_LOG_LINE.search(line)]
 
     def disruptions(self, since: float) -> list[str]:

@@ -22,6 +22,7 @@ from fencing_round import MANAGER, MEMBERSHIP, Fault, Round
 from lab_hosts import full_name, now
 from outages import OUTAGES, outages_for
 from recovery import distrusted_devices
+from witness_faults import STORE_FAULTS, STORE_OUTAGES
 
 
 @dataclass
@@ -271,8 +272,14 @@ DISK_FAULTS: list[Fault] = [disk_loss, disk_loss_and_partition]
 
 def choose_faults(rng: random.Random, only: list[str], cluster: FencedCluster) -> list[Fault]:
     has_disks, outages = cluster.lab.disks > 0, outages_for(len(cluster.nodes), cluster.has_power_device, cluster.disk is not None)
+    of_store = STORE_FAULTS + STORE_OUTAGES if cluster.witness else []
     if only:
-        return [rng.choice([fault for fault in FAULTS + DISK_FAULTS + COMMANDS + outages if fault.__name__ in only])]
+        return [rng.choice([fault for fault in FAULTS + DISK_FAULTS + COMMANDS + outages + of_store if fault.__name__ in only])]
+    if cluster.witness and rng.random() < 0.6:
+        if rng.random() < 0.4:
+            return [rng.choice(STORE_OUTAGES)]
+        others = [rng.choice(NETWORK_FAULTS * 2 + HOST_FAULTS), rng.choice(HOST_FAULTS + COMMANDS)]
+        return [rng.choice(STORE_FAULTS), *others[:rng.randint(1, 2)]]
     if rng.random() < (0.5 if len(cluster.nodes) == 2 else 0.3):
         return [rng.choice(outages)]
     if rng.random() < 0.4:
@@ -312,7 +319,7 @@ def run_round(cluster: FencedCluster, rng: random.Random, only: list[str], slown
     faults, began, problems = choose_faults(rng, only, cluster), now(), []
     cluster.set_fence_delay(rng.choice(["0s", "0s", "0s", "2s"]))
     problems += cluster.settle()
-    if faults[0] in OUTAGES:
+    if faults[0] in OUTAGES + STORE_OUTAGES:
         slow_time = draw_timing(cluster, rng, Slowness(0, slowness.longest), failure_rate=0)
     else:
         slow_time = draw_timing(cluster, rng, slowness, failure_rate=0.15)
@@ -337,7 +344,7 @@ def run_round(cluster: FencedCluster, rng: random.Random, only: list[str], slown
         cluster.undo.append(lambda: not cluster.cluster_problem()
                             and cluster.attempt(cluster.nodes[0], "pcs", "node", "unstandby", "--all").returncode == 0)
     problems += undo_commands(cluster, RECOVERY_LIMIT + 5 * slow_time)
-    problems += cluster.settle(RECOVERY_LIMIT + 5 * slow_time) + cluster.safety_problems(began)
+    problems += (cluster.settle(RECOVERY_LIMIT + 5 * slow_time) or cluster.check_witness()) + cluster.safety_problems(began)
     problems += [f"NEEDLESS DISTRUST: the device works, but the status names '{command}'" for command in distrusted_devices(cluster)]
     cluster.device.requested.clear()
     cluster.restarted = []

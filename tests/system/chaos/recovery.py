@@ -10,7 +10,8 @@ from labkit import RELEVO
 
 PATIENCE = 6.0  # seconds without service after which the administrator reads the status
 DECISION_LIMIT = 150.0  # seconds for a command that the status names; a fencing test includes a reboot
-READ_ONLY = re.compile(r"relevo (status|explain|history|doctor|(cluster|membership|quorum|fencing) status|stonith history$)")
+UNBLOCK = "relevo quorum unblock"
+READ_ONLY = re.compile(r"relevo (status|explain|history|doctor|(cluster|membership|quorum|quorum witness|fencing) status|stonith history$)")
 # A split can leave a notice about a change that was never acknowledged. It stays until a person dismisses it.
 DISMISSAL = re.compile(r"relevo crm_attribute .* -n relevo-apart -D")
 
@@ -28,6 +29,7 @@ def follow_status(cluster: FencedCluster, node: str, absent: Collection[str] = (
     """
     commands = named_commands(cluster, node)
     assert len(commands) == 1, f"the status of {node} must name one command, but names {commands}"
+    assert commands != [UNBLOCK] or not cluster.witness or cluster.may_unblock, f"NEEDLESS UNBLOCK: {node} may claim the vote by itself"
     words = commands[0].split()
     for other in absent:
         cluster.hosts.keep_off(other)

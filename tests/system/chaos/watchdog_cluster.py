@@ -8,6 +8,7 @@ from fenced_cluster import FencedCluster
 from lab_hosts import SHORT, Hosts, Silence, full_name, now, read_text
 from labkit import need_disks
 
+RESET_DELAY = 6.0  # seconds from the last proof of a node to its reset
 REBOOT = 3.0  # seconds that the lab may need to boot a host after a reset
 
 
@@ -79,8 +80,9 @@ class WatchdogCluster(FencedCluster):
         if node in self.device.requested or self.has_failed_stop(node):
             return ""
         absent = [other for other in self.nodes if other in self.restarted or not self.hosts.why_healthy(other, SHORT)]
-        # Without an arbiter or a disk, a node also loses its proof when half of the nodes are absent.
-        has_lost_quorum = not self.arbiter and not self.lab.disks and 2 * len(set(absent) - {node}) >= len(self.nodes)
+        # Without a quorum device or a disk, a node also loses its proof when half of the nodes are absent.
+        has_device = self.arbiter or (self.witness and now() > self.store_fault_ends + RESET_DELAY)
+        has_lost_quorum = not has_device and not self.lab.disks and 2 * len(set(absent) - {node}) >= len(self.nodes)
         return "" if has_lost_quorum else self.hosts.why_healthy(node, SHORT)
 
     def cluster_problem(self) -> str:
