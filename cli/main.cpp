@@ -51,6 +51,7 @@
 #include "cli/support/output.hpp"
 #include "cli/support/selected_options.hpp"
 #include "cli/support/typed_name.hpp"
+#include "cli/witness_admin/requests.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"
@@ -180,7 +181,7 @@ int run_host_operation(const Arguments& args) {
   hostd::Handlers handlers;
   for (const auto add : {cluster_admin::add_dlm_handler, doctor::add_handlers, fencing::add_handlers,
                          report_command::add_handlers, service_command::add_handlers, service_command::add_log_handler,
-                         update::add_handlers, vip::add_handlers})
+                         update::add_handlers, vip::add_handlers, witness_admin::add_handlers})
     add(handlers);
   return hostd::client::perform_from_input(handlers, args.words().front());
 }

@@ -3,4 +3,4 @@ relevo_library(cli_cluster_admin SHELL DEPS relevo_cli_hostd_client relevo_cli_h
   relevo_common_config_edit relevo_common_xml relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_edit
   relevo_resmgr_cib_attributes relevo_resmgr_history relevo_resmgr_scheduler relevo_resmgr_takeover
   relevo_cli_hostd_settings relevo_common_net
-  relevo_cli_resource_admin relevo_cli_service relevo_resmgr_metadata nlohmann_json::nlohmann_json)
+  relevo_cli_resource_admin relevo_cli_service relevo_resmgr_metadata relevo_cli_witness_admin nlohmann_json::nlohmann_json)

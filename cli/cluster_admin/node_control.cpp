@@ -17,12 +17,16 @@
 #include "cli/supervisor/service_manager.hpp"
 #include "cli/supervisor/stop.hpp"
 #include "cli/support/exit_codes.hpp"
+#include "cli/support/interrupt.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
+#include "cli/witness_admin/state.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/cluster.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/hosts.hpp"
 #include "common/message/codes/pcs.hpp"
+#include "common/message/codes/witness_command.hpp"
 
 namespace relevo::cli::cluster_admin {
 namespace {
@@ -31,8 +35,20 @@ using Args = std::vector<std::string>;
 
 bool stops_nodes(NodeAction action) { return action == NodeAction::stop || action == NodeAction::destroy; }
 
-int refuse_quorum_loss() {
+int refuse_quorum_loss(const io::Root& root) {
+  if (const auto witness = witness_admin::read_state(root); witness && !witness->obstacle().empty())
+    print_warning(msg::witness_command::not_ready(witness->obstacle()));
   return print_error(Error(msg::hosts::stop_loses_quorum()), msg::hosts::stop_loses_quorum_hint());
+}
+
+/// Only an explicit --wait waits for a late claim, because the next command usually starts the other node.
+int start_this_node(const io::Root& root, const NodeRequest& request) {
+  const int code =
+      start_local_node({request.root, request.wait_s == 0 ? StartRequest().wait_s : request.wait_s, request.no_wait});
+  if (code != exit_ok || request.no_wait) return code;
+  print_on_interrupt(msg::cluster::start_interrupted());
+  witness_admin::wait_for_claim(root, std::chrono::seconds(request.wait_s));
+  return exit_ok;
 }
 
 int control_this_node(const NodeRequest& request) {
@@ -43,17 +59,17 @@ int control_this_node(const NodeRequest& request) {
         say("The cluster is already running on this node");
         return exit_ok;
       }
-      return start_local_node(
-          {request.root, request.wait_s == 0 ? StartRequest().wait_s : request.wait_s, request.no_wait});
+      return start_this_node(root, request);
     case NodeAction::stop:
-      if (!request.force && stop_costs_quorum(request.root)) return refuse_quorum_loss();
+      if (!request.force && stop_costs_quorum(request.root)) return refuse_quorum_loss(root);
       if (!request.force && stop_causes_reset(request.root)) return print_error(Error(msg::hosts::stop_resets_node()));
       if (const auto released = request.force ? Status{} : release_lockspaces(root); !released)
         return print_error(released.error());
       return supervisor::stop_local_node(root, request.if_running);
     case NodeAction::destroy:
       // Playbooks remove a whole cluster by running this command on every node, so only a person is refused.
-      if (!request.force && ::isatty(STDIN_FILENO) == 1 && stop_costs_quorum(request.root)) return refuse_quorum_loss();
+      if (!request.force && ::isatty(STDIN_FILENO) == 1 && stop_costs_quorum(request.root))
+        return refuse_quorum_loss(root);
       if (const auto released = request.force ? Status{} : release_lockspaces(root); !released)
         return print_error(released.error());
       return supervisor::destroy_local_node(root);
@@ -105,6 +121,8 @@ int run_node_command(NodeRequest request, const Arguments& args) {
   request.all = args.has("all");
   request.root = args.value("root");
   request.wait_s = args.number(args.last_of({"wait", "wait-limit"}), args.number("wait-limit", args.number("wait")));
+  if (request.action == NodeAction::start && request.wait_s == 0 && args.has("wait"))
+    request.wait_s = StartRequest().wait_s;
   request.force = args.has("force");
   request.if_running = request.if_running || args.has("if-running");
   request.no_wait = args.has("no-wait");
@@ -134,7 +152,7 @@ int control_nodes(const NodeRequest& request) {
     if (valid) valid = check_known(*names, known);
     if (!valid) return hostd::client::print_errors(valid.error());
     if (stops_nodes(request.action) && !request.force && stop_costs_quorum(request.root, *names))
-      return refuse_quorum_loss();
+      return refuse_quorum_loss(root);
   }
   if (request.action == NodeAction::status) return show_clusters(root, *names);
   // The operations are in the order of NodeAction.

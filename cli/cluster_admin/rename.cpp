@@ -21,7 +21,7 @@ Status rename_cluster(const ConfigTarget& target, const std::string& name) {
   if (auto valid = check_config_value(name); !valid) return valid;
   const auto file = read_config(target);
   if (!file) return pass(file.error());
-  if (target.file.empty() && !config::sections_at(file->sections, "quorum.device").empty())
+  if (target.file.empty() && !config::sections_at(file->sections, "quorum.device.net").empty())
     return fail(msg::cluster_config::rename_with_device());
   const auto text = config::set_options(file->text, "totem", {{"cluster_name", name}});
   return text ? write_renamed_config(target, *file, *text) : pass(text.error());

@@ -7,6 +7,7 @@
 
 #include "cli/session/session.hpp"
 #include "cli/supervisor/ring.hpp"
+#include "cli/witness_admin/state.hpp"
 #include "common/io/local_time.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
@@ -38,6 +39,8 @@ bool is_alone(const supervisor::RingSummary& ring) { return ring.members.size() 
 }  // namespace
 
 bool stop_costs_quorum(const std::string& prefix, std::vector<std::string> nodes) {
+  // The last check of a witness can be minutes old.
+  if (nodes.size() < 2) (void)witness_admin::run_check(io::find_root(prefix));
   const auto report = supervisor::ask_ring(io::find_root(prefix), 5s);
   if (!report) return false;
   const auto summary = supervisor::summarize(*report);

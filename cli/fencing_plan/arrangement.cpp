@@ -17,13 +17,13 @@ bool lacks_tie_breaker(const Situation& situation, const Arrangement& arrangemen
   const auto& nodes = situation.config.nodes;
   const auto& quorum = situation.config.quorum;
   return nodes.size() == 2 && (quorum.two_node || nodes[0].votes == nodes[1].votes) && !quorum.auto_tie_breaker &&
-         !quorum.device.configured && !arrangement.arbiter;
+         !quorum.device.configured && !arrangement.adds_vote();
 }
 
 /// An isolated node resets itself only if it loses quorum or finds a message on a disk.
 bool can_use_watchdog(const Situation& situation, const Arrangement& arrangement) {
   if (situation.has_disk || arrangement.disk) return true;
-  const bool shrinks_quorum = situation.config.quorum.last_man_standing && !arrangement.arbiter;
+  const bool shrinks_quorum = situation.config.quorum.last_man_standing && !arrangement.adds_vote();
   return !lacks_tie_breaker(situation, arrangement) && !shrinks_quorum;
 }
 
@@ -52,11 +52,13 @@ void add_watchdog_offers(const Situation& situation, std::vector<Offer>& offers)
     offers.push_back({alone, reason + "."});
     return;
   }
-  auto with_disk = alone, with_arbiter = alone;
-  with_disk.disk = with_arbiter.arbiter = true;
+  auto with_disk = alone, with_arbiter = alone, with_witness = alone;
+  with_disk.disk = with_arbiter.arbiter = with_witness.witness = true;
   const bool has_disk = !common_disks(situation.hosts).empty();
   offers.push_back({with_disk, has_disk ? reason + ", and all nodes see an unused disk." : ""});
   offers.push_back({with_arbiter, reason + ". A third machine decides which node continues after a split."});
+  if (situation.config.nodes.size() == 2)
+    offers.push_back({with_witness, reason + ". A bucket or a file share decides which node continues after a split."});
 }
 
 UserMessage missing_agent(const DeviceType& type, const std::string& node) {
@@ -115,7 +117,7 @@ std::vector<UserMessage> limits_of(const Situation& situation, const Arrangement
                                                          : msg::fencing_setup::bmc_limit());
   if (arrangement.device != nullptr && arrangement.device->is_cloud && has_fence_race(situation, arrangement))
     limits.push_back(msg::cloud::arbiter_recommended());
-  if (situation.config.nodes.size() == 2 && situation.config.quorum.auto_tie_breaker && !arrangement.arbiter)
+  if (situation.config.nodes.size() == 2 && situation.config.quorum.auto_tie_breaker && !arrangement.adds_vote())
     limits.push_back(msg::fencing_setup::tie_breaker_limit());
   return limits;
 }
@@ -131,6 +133,7 @@ std::string describe(const Situation& situation, const Arrangement& arrangement)
   if (arrangement.softdog) text += " (softdog where it has none)";
   if (arrangement.disk) text += ", and use a shared disk (SBD)";
   if (arrangement.arbiter) text += ", and use an arbiter on a third machine";
+  if (arrangement.witness) text += ", and use a bucket or a file share as a witness";
   return text + ".";
 }
 

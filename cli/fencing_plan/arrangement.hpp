@@ -30,7 +30,10 @@ struct Arrangement {
   bool softdog = false;   ///< load softdog on the hosts that have no watchdog
   bool disk = false;
   bool arbiter = false;
+  bool witness = false;
 
+  /// Returns whether the setup adds a quorum device.
+  [[nodiscard]] bool adds_vote() const { return arbiter || witness; }
   bool operator==(const Arrangement&) const = default;
 };
 

@@ -16,6 +16,7 @@
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/supervisor.hpp"
+#include "common/witness/credentials.hpp"
 
 namespace relevo::cli::supervisor {
 namespace {
@@ -50,11 +51,15 @@ Status back_up_cluster_files(const io::Root& root) {
     // Both keys have the file name `authkey`. Relevo's key is moved first.
     return from == root.corosync_authkey() && fs::exists(to, error) ? backup_dir + "/corosync-authkey" : to;
   };
+  // With its old record of the witness, a recovered node could claim a vote that it no longer has.
+  for (const auto& file : {root.run_dir() + "/witness-vote", root.state_dir() + "/witness"}) fs::remove(file, error);
   std::vector<std::string> all;
   for (const auto& entry : fs::directory_iterator(root.state_dir(), error))
     // `prepared` holds the files of a pending cluster setup (cli/hostd/helper/staging.cpp).
     if (const auto name = entry.path().filename(); name != "prepared" && name != "destroyed")
       all.push_back(entry.path().string());
+  for (const auto& name : {witness::credentials_file, witness::ca_file})
+    if (const auto file = fs::path(root.config_dir()) / name; fs::exists(file, error)) all.push_back(file.string());
   for (const auto& file : {root.authkey(), root.corosync_authkey(), configs[0], configs[1]})
     if (fs::exists(file, error)) all.push_back(file);
   if (all.empty()) return {};

@@ -31,6 +31,7 @@ struct ClusterFacts {
   std::vector<Failure> failures{};
   /// Predicts the standby of a node. With `stops`, it also predicts the stop of its daemons.
   std::function<Assessment(const std::string& node, bool stops)> assess{};
+  UserMessage witness_problem{};  ///< set while the cluster has a witness that one of the nodes could not claim
 };
 
 /// Reads the facts. `document` must outlive the result.

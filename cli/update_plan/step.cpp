@@ -63,6 +63,7 @@ class Stepper {
     if (!std::ranges::equal(run_.nodes, cluster_.nodes, [](auto& a, auto& b) { return a.first == b.first; }))
       return stop(msg::update::nodes_changed());
     if (!is_settled()) return wait(msg::update::cluster_busy());
+    if (!cluster_.witness_problem.empty()) return refuse(cluster_.witness_problem);
     const auto name = run_.current.empty() ? update_order(run_, cluster_).front() : run_.current;
     const auto assessment = cluster_.assess(name, run_.reboot != Reboot::never);
     if (!assessment.refusal.empty()) return refuse(assessment.refusal);
@@ -143,6 +144,7 @@ class Stepper {
       if (job->state != JobState::succeeded) return stop(job_failure(*job));
     }
     if (!facts(run_.current).is_online) return wait(msg::update::node_offline(run_.current));
+    if (!cluster_.witness_problem.empty()) return wait(cluster_.witness_problem);
     is_settled() ? enter(Phase::trial) : wait(msg::update::cluster_busy());
   }
 

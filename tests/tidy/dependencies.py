@@ -43,7 +43,7 @@ SHARED = [*SERVICES, "cli/cluster_report",
           "cli/doctor", "cli/support", "cli/terminal", "cli/supervisor", "cli/session", "cli/hostd/protocol",
           "cli/hostd/schema", "cli/hostd/settings", "cli/hostd/client", "cli/cluster_admin", "cli/reports", "cli/cib_admin",
           "cli/node_admin", "cli/resource_admin", "cli/simulation", "cli/sbd_admin", "cli/fencing_plan",
-          "cli/service", "cli/trial", "cli/trial/plan", "cli/trial/sandbox"]
+          "cli/service", "cli/trial", "cli/trial/plan", "cli/trial/sandbox", "cli/witness_admin"]
 LEVEL = "membership/stack/level.hpp"  # a cluster setup checks that the releases of its hosts are compatible
 AGENT = [*COMMON, "resmgr/model", "agents/lib"]
 
@@ -157,7 +157,8 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/hostd/settings": [*COMMON, "cli/hostd/protocol"],
     "cli/hostd/client": [*COMMON, "resmgr/client", "cli/support", "cli/hostd/protocol", "cli/hostd/settings"],
     "cli/cluster_admin": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol",
-                          "cli/hostd/client", "cli/hostd/settings", "cli/reports", "cli/resource_admin", "cli/service"],
+                          "cli/hostd/client", "cli/hostd/settings", "cli/reports", "cli/resource_admin", "cli/service", "cli/witness_admin"],
+    "cli/witness_admin": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol", "cli/hostd/client"],
     "cli/reports": [*SERVICES, "cli/service", "cli/support", "cli/supervisor", "cli/session"],
     "cli/cib_admin": [*SERVICES, "cli/support", "cli/session"],
     "cli/node_admin": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/cib_admin"],

@@ -2,4 +2,4 @@ relevo_library(cli_commands_fencing SHELL DEPS relevo_cli_cib_admin relevo_cli_d
   relevo_cli_hostd_client relevo_cli_sbd_admin relevo_cli_session relevo_cli_supervisor relevo_cli_support relevo_common_base
   relevo_common_config_edit relevo_common_io relevo_common_watchdog_io relevo_membership_arbiter relevo_resmgr_client
   relevo_resmgr_doctor relevo_resmgr_forecast relevo_resmgr_metadata relevo_resmgr_procedure
-  relevo_cli_resource_admin nlohmann_json::nlohmann_json)
+  relevo_cli_resource_admin relevo_cli_witness_admin nlohmann_json::nlohmann_json)

@@ -13,6 +13,7 @@
 #include "cli/support/interrupt.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
+#include "cli/witness_admin/state.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/fencing.hpp"
@@ -98,6 +99,8 @@ Status test_by_reboot(const io::Root& root, const std::string& node) {
   if (std::ranges::all_of(levels.front(), &fencer::Device::unfences))
     return fail(msg::fencing_setup::storage_only(node));
   const auto check_services = [&] {
+    if (auto safe = witness_admin::check_node_may_stop(root, node).and_then([&] { return session->refresh(); }); !safe)
+      return safe;
     return fencing_plan::check_reboot_keeps_services(session->document(), session->conditions(), node);
   };
   if (auto safe = check_services(); !safe) return safe;

@@ -1,5 +1,5 @@
-// The order of the steps matters. The arbiter comes before the devices and the watchdogs, whose safety depends on it.
-// Fencing is enabled last, when each device has answered a query from a node that would use it.
+// The order of the steps matters. The third vote comes before the devices and the watchdogs, whose safety depends on
+// it. Fencing is enabled last, when each device has answered a query from a node that would use it.
 #include "cli/commands/fencing/setup.hpp"
 
 #include <unistd.h>
@@ -21,6 +21,9 @@
 #include "cli/sbd_admin/settings.hpp"
 #include "cli/session/stored_secrets.hpp"
 #include "cli/support/process.hpp"
+#include "cli/witness_admin/files.hpp"
+#include "cli/witness_admin/setup.hpp"
+#include "cli/witness_admin/state.hpp"
 #include "common/base/text.hpp"
 #include "common/config/edit/quorum_device.hpp"
 #include "common/io/local_time.hpp"
@@ -64,6 +67,7 @@ class Setup {
       return procedure::action([this, step] { return (this->*step)(); });
     };
     steps.add(part(&Setup::add_arbiter), part(&Setup::remove_arbiter));
+    steps.add(part(&Setup::add_witness), part(&Setup::remove_witness));
     steps.add(part(&Setup::check_arbiter));
     steps.add(part(&Setup::raise_token), part(&Setup::restore_token));
     steps.add(part(&Setup::try_devices));
@@ -226,6 +230,7 @@ class Setup {
     if (plan_.arrangement.disk)
       say("  The disk {} {}.", plan_.disk, overwrites_disk_ ? "is overwritten" : "already has an SBD header");
     if (plan_.arrangement.arbiter) say("  The arbiter runs on {}.", plan_.arbiter);
+    if (plan_.arrangement.witness) say("  The witness is {}.", plan_.witness.config.location);
     if (!plan_.preferred_node.empty())
       say("  If the nodes lose contact, {} continues, because the other node must wait before it fences.",
           plan_.preferred_node);
@@ -249,6 +254,7 @@ class Setup {
   /// An arbiter that is already configured may be left over from an interrupted setup, so its vote is checked too.
   Status check_arbiter() {
     const auto& configured = cluster_.config.quorum.device;
+    if (configured.witness) return witness_admin::check_ready(root_);
     if (!plan_.arrangement.arbiter && !configured.configured) return {};
     Status voted;
     if (!wait_until([&] { return (voted = check_arbiter_vote(root_, nodes_)).has_value(); }, 20s, 500ms))
@@ -269,8 +275,22 @@ class Setup {
     return done;
   }
 
-  Status remove_arbiter() {
-    if (!plan_.arrangement.arbiter) return {};
+  Status remove_arbiter() { return plan_.arrangement.arbiter ? remove_quorum_device() : Status(); }
+
+  Status add_witness() {
+    if (!plan_.arrangement.witness) return {};
+    return witness_admin::add_witness(root_, plan_.witness, true).map([this](const auto& removed) {
+      removed_options_ = removed;
+    });
+  }
+
+  /// An existing witness keeps its new credentials, which have passed the tests.
+  Status remove_witness() {
+    if (!plan_.arrangement.witness || !plan_.witness.is_new) return {};
+    return remove_quorum_device().map([this] { witness_admin::delete_files(root_, nodes_); });
+  }
+
+  Status remove_quorum_device() {
     const auto now = sbd_admin::read_cluster(root_);
     auto text = now ? config::remove_device(now->file.text, now->file.path) : pass(now.error());
     for (const auto& line : removed_options_)
@@ -469,7 +489,7 @@ class Setup {
   std::string unaffected_node_;   ///< the node that kept running after its device reported a reboot
   bool overwrites_disk_ = false;
   sbd_admin::NodeReports watchdogs_;
-  std::vector<std::string> removed_options_;  ///< the quorum options that conflicted with the new arbiter
+  std::vector<std::string> removed_options_;  ///< the quorum options that conflicted with the new quorum device
   std::vector<std::string> untested_;
 };
 

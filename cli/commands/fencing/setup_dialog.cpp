@@ -17,6 +17,7 @@
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/fencing_change.hpp"
 #include "common/message/codes/fencing_setup.hpp"
+#include "common/message/codes/witness_command.hpp"
 #include "membership/arbiter/proof.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
 
@@ -105,10 +106,11 @@ std::string options_for(const Arrangement& arrangement) {
   if (arrangement.device != nullptr) options.push_back(fmt::format("--device {}", arrangement.device->name));
   if (arrangement.softdog) options.emplace_back("--softdog");
   const bool implies_watchdog =
-      arrangement.softdog || arrangement.disk || (arrangement.arbiter && arrangement.device == nullptr);
+      arrangement.softdog || arrangement.disk || (arrangement.adds_vote() && arrangement.device == nullptr);
   if (arrangement.watchdog && !implies_watchdog) options.emplace_back("--watchdog");
   if (arrangement.disk) options.emplace_back("--disk PATH");
   if (arrangement.arbiter) options.emplace_back("--arbiter HOST");
+  if (arrangement.witness) options.emplace_back("--witness TYPE LOCATION");
   return options.empty() ? "" : " (" + join(options, " ") + ")";
 }
 
@@ -138,14 +140,16 @@ Result<Arrangement> choose_offer(const Situation& situation, const SetupOptions&
 
 Result<Arrangement> select_arrangement(const Situation& situation, const SetupOptions& options) {
   Arrangement wanted{.softdog = options.softdog, .disk = !options.disk.empty(), .arbiter = !options.arbiter.empty()};
+  wanted.witness = !options.witness.type.empty();
+  if (wanted.arbiter && wanted.witness) return fail(ErrorKind::invalid, msg::witness_command::arbiter_and_witness());
   if (!options.device.empty()) {
     const auto type = fencing_plan::find_device_type(options.device);
     if (!type) return pass(type.error());
     wanted.device = *type;
   }
-  // An arbiter does not fence, so alone it asks for the watchdogs.
+  // A quorum device does not fence, so alone it asks for the watchdogs.
   wanted.watchdog = options.watchdog || wanted.softdog || wanted.disk ||
-                    (wanted.arbiter && wanted.device == nullptr && situation.devices.empty());
+                    (wanted.adds_vote() && wanted.device == nullptr && situation.devices.empty());
   const auto existing = std::ranges::find(situation.existing, false, &fencing_plan::ExistingDevice::is_stale);
   const auto* existing_type = existing == situation.existing.end() ? nullptr : existing->type;
   const bool changes_devices = !options.addresses.empty() || !options.users.empty() ||
@@ -409,6 +413,7 @@ Status collect_disk(const Situation& situation, SetupPlan& plan) {
 
 Status collect_arbiter(const Situation& situation, const SetupOptions& options, SetupPlan& plan) {
   if (const auto& device = situation.config.quorum.device; device.configured) {
+    if (device.witness) return fail(ErrorKind::exists, msg::witness_command::witness_exists(device.witness->location));
     if (device.host != plan.arbiter) return fail(ErrorKind::exists, text::arbiter_exists(device.host));
     say("The cluster already uses this arbiter, and keeps its token.");
     return {};
@@ -442,6 +447,32 @@ Status collect_arbiter(const Situation& situation, const SetupOptions& options, 
   return parsed ? Status() : pass(parsed.error());
 }
 
+Status collect_witness(const io::Root& root, const Situation& situation, witness_admin::WitnessOptions options,
+                       SetupPlan& plan) {
+  const auto& existing = situation.config.quorum.device.witness;
+  Questions questions;
+  const auto complete = [&](std::string& value, bool is_needed, const char* subject, const char* option) {
+    if (is_needed && value.empty() && !existing) value = questions.ask_for(subject, option);
+  };
+  const bool is_from_menu = options.type.empty();
+  complete(options.type, true, "Type of the witness (s3, azure or directory)", "--witness TYPE");
+  const bool is_s3 = options.type == "s3", is_azure = options.type == "azure";
+  complete(options.location, is_s3 || is_azure, "URL of the bucket or container", "URL");
+  complete(options.location, options.type == "directory", "Directory on the NFS or SMB share", "PATH");
+  complete(options.region, is_s3, "Region of the bucket", "--region REGION");
+  complete(options.key_file, is_s3, "File with the access key", "--key-file FILE");
+  complete(options.sas_file, is_azure, "File with the SAS token", "--sas-file FILE");
+  if (auto answered = questions.check_complete(); !answered) return answered;
+  if (is_from_menu && options.location.starts_with("https:"))
+    options.ca_file = trim(prompt_line("File with the CA certificate (empty to use those of the system): ", false));
+  const auto candidate = witness_admin::read_candidate(root, situation.config, options);
+  if (!candidate) return pass(candidate.error());
+  if (existing && candidate->is_new)
+    return fail(ErrorKind::exists, msg::witness_command::witness_exists(existing->location));
+  plan.witness = *candidate;
+  return {};
+}
+
 }  // namespace
 
 relevo::doctor::FenceQuery query_of(const fencing_plan::Devices& devices, const Access& access) {
@@ -458,6 +489,7 @@ Result<SetupPlan> make_plan(const io::Root& root, const Situation& situation, co
   if (valid) valid = fencing_plan::check_arrangement(situation, *arrangement);
   if (valid && arrangement->disk) valid = collect_disk(situation, plan);
   if (valid && arrangement->arbiter) valid = collect_arbiter(situation, options, plan);
+  if (valid && arrangement->witness) valid = collect_witness(root, situation, options.witness, plan);
   if (!valid) return pass(valid.error());
   if (!options.preferred_node.empty()) {
     const auto node = values_by_node({options.preferred_node + "=1"}, "--prefer", situation);

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "cli/fencing_plan/arrangement.hpp"
+#include "cli/witness_admin/candidate.hpp"
 #include "common/io/root.hpp"
 #include "resmgr/doctor/work.hpp"
 
@@ -15,6 +16,7 @@ struct SetupOptions {
   std::string root, device, ssh_key, disk, arbiter, arbiter_token_file, preferred_node;
   std::vector<std::string> addresses, users, password_files, machines, agent_options;
   bool watchdog = false, softdog = false, insecure = false, reboots = false, yes = false, plan = false;
+  witness_admin::WitnessOptions witness{};
 };
 
 /// Everything that the setup needs.
@@ -23,6 +25,7 @@ struct SetupPlan {
   fencing_plan::Devices devices{};
   std::string disk{}, arbiter{}, arbiter_token{};
   std::string preferred_node{};  ///< as given by the user, or empty
+  witness_admin::Candidate witness{};
 };
 
 /// Selects the arrangement and collects its settings. It changes nothing, but may list the machines of a hypervisor.

@@ -1,5 +1,5 @@
 relevo_library(cli_commands_hosts SHELL DEPS relevo_cli_cluster_admin relevo_cli_hostd_client relevo_cli_hostd_protocol
   relevo_cli_node_admin relevo_cli_session relevo_cli_supervisor relevo_cli_support relevo_common_base
   relevo_common_config relevo_common_config_edit relevo_common_io relevo_resmgr_cib relevo_resmgr_client
-  nlohmann_json::nlohmann_json
+  relevo_cli_witness_admin nlohmann_json::nlohmann_json
   relevo_cli_cib_admin relevo_cli_fencing_plan relevo_cli_sbd_admin)

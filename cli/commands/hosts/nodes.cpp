@@ -24,6 +24,8 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
+#include "cli/witness_admin/files.hpp"
+#include "cli/witness_admin/state.hpp"
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/config/edit/node_list.hpp"
@@ -33,6 +35,7 @@
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/hosts.hpp"
 #include "common/message/codes/sbd_command.hpp"
+#include "common/message/codes/witness_command.hpp"
 
 namespace relevo::cli::hosts {
 namespace {
@@ -118,6 +121,18 @@ bool replaces_offline_node(const io::Root& root, const std::string& name, const 
                      [&](const auto& node) { return node.name == name && config::link_addresses(node) == addresses; });
 }
 
+/// Completes a change of the node list that has also removed the witness.
+void finish_witness_removal(const io::Root& root, const Args& nodes) {
+  say("The witness was removed, because it applies only to a cluster of two nodes.");
+  witness_admin::delete_files(root, nodes);
+}
+
+/// Sends the credentials of the witness to a node that was reinstalled.
+void copy_witness_files(const io::Root& root, const std::string& node) {
+  if (const auto copied = witness_admin::install_files(root, {node}, witness_admin::read_local_files(root)); !copied)
+    print_warning(msg::witness_command::files_not_copied(copied.error().reason));
+}
+
 /// Installs the configuration `text` on a host, and then applies it to the cluster unless it is unchanged.
 Status join_cluster(const io::Root& root, const std::string& name, const session::ConfigFile& file,
                     const std::string& text, bool force) {
@@ -165,11 +180,17 @@ int add(const Arguments& args) {
   if (!text && text.error().kind == ErrorKind::exists)
     return hostd::client::print_errors({msg::hosts::node_exists_remove_first(name), ErrorKind::exists});
   if (!text) return hostd::client::print_errors(text.error());
+  const auto witness = witness_admin::read_state(root);
+  // Without the witness, this node would have one vote of three.
+  if (witness && witness->is_alone && !is_replacement)
+    return print_error({msg::witness_command::growth_needs_peer(witness->peer), ErrorKind::no_quorum});
   const auto joined =
       sbd_admin::add_with_fencing(root, {name, *text, sbd_words, !args.has("no-watchdog-validation")},
                                   [&] { return join_cluster(root, name, *file, *text, args.has("force")); });
   if (!joined) return hostd::client::print_errors(joined.error());
   say("{}: added to the cluster", name);
+  if (witness)
+    is_replacement ? copy_witness_files(root, name) : finish_witness_removal(root, {witness->node, witness->peer});
   session::warn_about_fencing(root.prefix);
   warn_about_device_of(root.prefix, name, msg::fencing_change::replaced_node);
   int code = args.has("enable") ? hostd::client::run_on_hosts(root, ops.enable_hosts, {.hosts = {name}}) : exit_ok;
@@ -204,6 +225,7 @@ int remove(const Arguments& args) {
     if (const auto valid = session::check_fencing_change(*file, *text); !valid)
       return hostd::client::print_errors(
           {msg::hosts::removal_invalid_config(name, valid.error().reason), valid.error().kind});
+    if (const auto safe = witness_admin::check_node_may_stop(root, name); !safe) return print_error(safe.error());
     const auto ring = supervisor::ask_ring(root, 5s);
     if (!ring) return hostd::client::print_errors(ring.error());
     if (const auto quorate = check_quorum_for_removal(*ring, name); !quorate)
@@ -218,10 +240,13 @@ int remove(const Arguments& args) {
       }
       print_warning(msg::hosts::removed_node_may_run_resources(name));
     }
+    witness_admin::wait_for_claim(root, 60s);
+    const auto witness = witness_admin::read_state(root);
     if (const auto done = session::change_everywhere(prefix, *file, *text); !done)
       return hostd::client::print_errors(done.error());
     (void)node_admin::remove_node({.name = name, .force = true, .root = prefix, .checks_fence_delay = false});
     say("{}: removed from the cluster", name);
+    if (witness) finish_witness_removal(root, {witness->node});
     set_fence_delay_if_needed(prefix);
     warn_about_device_of(prefix, name, msg::fencing_change::stale_device);
   }

@@ -18,6 +18,7 @@
 #include "cli/support/interrupt.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
+#include "cli/witness_admin/state.hpp"
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
 #include "common/io/installation.hpp"
@@ -136,6 +137,7 @@ Status renew_local_node(const io::Root& root) {
   const auto keeps_tenure = check_lone_node(root);
   if (!keeps_tenure) return pass(keeps_tenure.error());
   if (auto unused = cluster_admin::check_no_lockspaces(root); !unused) return unused;
+  if (auto safe = witness_admin::check_node_may_stop(root); !safe) return safe;
   // An interruption would leave the node stopped, and the cluster in maintenance mode.
   const DeferredSignals deferred(msg::hosts::renew_continues(maintenance_property));
   return sbd_admin::with_fencing_paused(root, [&] { return restart_in_maintenance_mode(root, *keeps_tenure); });

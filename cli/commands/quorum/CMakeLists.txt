@@ -1,2 +1,2 @@
 relevo_library(cli_commands_quorum SHELL DEPS relevo_cli_cluster_admin relevo_cli_reports relevo_cli_session relevo_cli_support
-  relevo_common_base relevo_common_config relevo_common_config_edit relevo_common_io nlohmann_json::nlohmann_json)
+  relevo_common_base relevo_common_config relevo_common_config_edit relevo_common_io relevo_cli_witness_admin nlohmann_json::nlohmann_json)

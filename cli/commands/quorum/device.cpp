@@ -3,16 +3,19 @@
 
 #include "cli/commands/quorum/change.hpp"
 #include "cli/commands/quorum/edits.hpp"
+#include "cli/commands/quorum/witness.hpp"
 #include "cli/commands/quorum/words.hpp"
 #include "cli/session/config_change.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
+#include "cli/witness_admin/state.hpp"
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/config/edit/quorum_device.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/quorum_command.hpp"
+#include "common/message/codes/witness_command.hpp"
 
 namespace relevo::cli::quorum {
 namespace {
@@ -51,11 +54,14 @@ int device_add(const Arguments& args) {
 
 int device_remove(const Arguments& args) {
   const auto target = target_of(args);
+  if (target.file.empty() && witness_admin::read_state(io::find_root(target.root))) return witness_remove(args);
   return change_quorum(target, [](const auto& file) { return config::remove_device(file.text, file.path); });
 }
 
 int device_update(const Arguments& args) {
   const auto target = target_of(args);
+  if (target.file.empty() && witness_admin::read_state(io::find_root(target.root)))
+    return print_error({msg::witness_command::use_witness_add(), ErrorKind::unsupported});
   if (target.file.empty()) return print_error({msg::quorum_command::device_update_unsupported(), ErrorKind::unsupported});
   return change_quorum(target, [&](const auto& file) { return with_updated_device(file, args.words(), target.force); });
 }

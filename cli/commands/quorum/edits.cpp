@@ -10,6 +10,7 @@
 #include "common/message/codes/cluster_config.hpp"
 #include "common/message/codes/hosts.hpp"
 #include "common/message/codes/quorum_command.hpp"
+#include "common/message/codes/witness_command.hpp"
 
 namespace relevo::cli::quorum {
 namespace {
@@ -68,6 +69,7 @@ Result<std::string> with_updated_device(const ParsedConfig& file, const std::vec
   auto device = parse_device_arguments(words, false);
   if (!device) return pass(device.error());
   device->model = device_model(file.sections);
+  if (device->model == "witness") return fail(ErrorKind::unsupported, msg::witness_command::use_witness_add());
   if (device->model.empty()) return fail(ErrorKind::not_found, msg::quorum_command::device_not_defined());
   OptionValidator validator(force);
   // The file may omit the algorithm, because it has a default.

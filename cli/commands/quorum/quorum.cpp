@@ -5,6 +5,7 @@
 #include "cli/commands/quorum/device.hpp"
 #include "cli/commands/quorum/edits.hpp"
 #include "cli/commands/quorum/votes.hpp"
+#include "cli/commands/quorum/witness.hpp"
 #include "cli/reports/quorum_config.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -47,6 +48,7 @@ CommandTable commands() {
       expected_votes_command(),
       unblock_command(),
       {"device", "Add or remove the quorum device (arbiter), or show its status", device_commands},
+      {"witness", "Use a bucket or a file share as the third vote of two nodes", witness_commands},
   };
 }
 

@@ -3,11 +3,13 @@
 
 #include "cli/commands/quorum/device.hpp"
 #include "cli/commands/quorum/device_text.hpp"
+#include "cli/commands/quorum/witness.hpp"
 #include "cli/reports/cmap.hpp"
 #include "cli/supervisor/membership_query.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
+#include "cli/witness_admin/state.hpp"
 
 namespace relevo::cli::quorum {
 namespace {
@@ -29,6 +31,7 @@ Result<DeviceFacts> ask(const std::string& root) {
 }
 
 int device_status(const Arguments& args) {
+  if (witness_admin::read_state(io::find_root(args.value("root")))) return witness_status(args);
   const auto facts = ask(args.value("root"));
   if (!facts)
     return print_error(facts.error(), start_hint(facts.error()));

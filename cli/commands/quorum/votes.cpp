@@ -11,9 +11,12 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
+#include "cli/support/process.hpp"
+#include "cli/witness_admin/state.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/quorum_command.hpp"
+#include "common/message/codes/witness_command.hpp"
 
 namespace relevo::cli::quorum {
 namespace {
@@ -68,11 +71,28 @@ int expected_votes(const Arguments& args) {
               : print_error({msg::quorum_command::expected_votes_failed(done.error().reason), done.error().kind});
 }
 
+/// Claims the witness although the peer may have a newer configuration.
+int unblock_witness(RingDaemon& daemon, const Json& report, const Arguments& args) {
+  const auto danger = msg::witness_command::unblock_warning(join(missing_nodes(report), ", "));
+  if (const auto ended = ended_by_operator(danger, args.has("force"))) return *ended;
+  auto done = daemon.command("witness-unblock");
+  if (done && is_waiting(report)) done = daemon.command("cancel-wait-for-all");
+  if (!done) return print_error(done.error());
+  const auto root = io::find_root(args.value("root"));
+  witness_admin::State state;
+  // The daemon tries for 10 s, and its last request can take another 8 s.
+  if (!wait_until([&] { return (state = witness_admin::read_state(root).value_or(state)).is_quorate; }, 20s, 100ms))
+    return print_error(Error(msg::witness_command::unblock_failed(state.trouble.empty() ? state.quorum_reason : state.trouble)));
+  fmt::print(stderr, "Quorum unblocked\n");
+  return exit_ok;
+}
+
 int unblock(const Arguments& args) {
   const auto daemon = RingDaemon::connect(args.value("root"));
   if (!daemon) return not_there(daemon.error());
   const auto report = (*daemon)->report("status");
   if (!report) return not_there(report.error());
+  if (report->value("/quorum/witness/can_unblock"_json_pointer, false)) return unblock_witness(**daemon, *report, args);
   if (!is_waiting(*report)) return print_error(Error(msg::quorum_command::not_waiting()));
   const auto missing = missing_nodes(*report);
   if (missing.empty()) return print_error(Error(msg::quorum_command::no_missing_nodes()));
@@ -113,6 +133,7 @@ Command unblock_command() {
       Usage(
           "[--force]", 0, 0,
           "Cancel wait_for_all, so that the cluster can gain quorum before all nodes have joined.\n"
+          "With a witness, claim its vote. Changes that only the other node has stored are then lost.\n"
           "Warning: power off the missing nodes first. Otherwise a resource can run on two nodes and corrupt data.\n\n"
           "Example:\n"
           "  relevo quorum unblock",

@@ -8,6 +8,7 @@
 #include "common/message/codes/quorum_command.hpp"
 #include "cli/cluster_admin/config_options.hpp"
 #include "common/message/codes/cluster_config.hpp"
+#include "common/message/codes/witness_command.hpp"
 
 namespace relevo::cli::quorum {
 namespace {
@@ -59,6 +60,7 @@ Result<config::DeviceOptions> parse_device_arguments(const std::vector<std::stri
     values = word == model ? &out.net : &out.heuristics;
     if (word == model && is_new_device) out.model = *++word;
   }
+  if (out.model == "witness") return fail(ErrorKind::unsupported, msg::witness_command::use_witness_add());
   if (auto valid = cluster_admin::check_config_name(out.model); !valid) return pass(valid.error());
   return out;
 }

@@ -1,4 +1,4 @@
 relevo_library(cli_commands_update SHELL DEPS relevo_cli_update_plan relevo_cli_cluster_admin relevo_cli_hostd_client
   relevo_cli_hostd_core relevo_cli_node_admin relevo_cli_session relevo_cli_supervisor relevo_cli_support
   relevo_common_base relevo_common_io relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_status
-  nlohmann_json::nlohmann_json)
+  relevo_cli_witness_admin nlohmann_json::nlohmann_json)

@@ -8,8 +8,10 @@
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
 #include "cli/update_plan/step.hpp"
+#include "cli/witness_admin/state.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/update.hpp"
+#include "common/message/codes/witness_command.hpp"
 #include "resmgr/cib/notices.hpp"
 
 namespace relevo::cli::update {
@@ -57,6 +59,8 @@ Status take_step(const Run& run, std::chrono::steady_clock::time_point& busy_at)
   const auto now = std::chrono::steady_clock::now();
   if (!session || !session->snapshot().idle) busy_at = now;
   seen.cluster = facts_of(session);
+  if (const auto witness = witness_admin::read_state({}); witness && !witness->obstacle().empty())
+    seen.cluster.witness_problem = msg::witness_command::not_ready(witness->obstacle());
   seen.now = io::local_now().at.seconds;
   seen.idle_for = (now - busy_at) / 1s;
   const auto out = step(run, seen);

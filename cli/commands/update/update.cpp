@@ -12,6 +12,7 @@
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
 #include "cli/update_plan/step.hpp"
+#include "cli/witness_admin/state.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/update.hpp"
@@ -118,6 +119,7 @@ Status start(const Arguments& args, const Result<session::Session>& session, Rep
   if (newest_run(reports).is_open()) return fail(ErrorKind::exists, msg::update::already_open());
   const auto cluster = facts_of(session);
   if (!cluster.obstacle.empty()) return fail(msg::update::not_started(cluster.obstacle));
+  if (auto ready = witness_admin::check_ready({}); !ready) return fail(msg::update::not_started(ready.error().reason));
   if (auto answered = check_all_answered(reports); !answered) return answered;
   Run run{.coordinator = session->snapshot().local_node,
           .command = args.value("run"),

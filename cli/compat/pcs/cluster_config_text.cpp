@@ -12,6 +12,7 @@
 #include "common/base/text.hpp"
 #include "common/config/edit/editor.hpp"
 #include "common/config/edit/node_list.hpp"
+#include "common/witness/credentials.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -139,7 +140,20 @@ std::string setup_command(const Settings& settings) {
   return join(lines, " \\\n  ");
 }
 
+/// The command names the installed credentials, because its text must not contain them.
+std::string witness_add_command(const Settings& options) {
+  const auto type = options.value("type", "");
+  std::vector<std::string> lines{
+      fmt::format("pcs quorum witness add {} {}", shell_quote(type), shell_quote(options.value("location", "")))};
+  if (type == "s3") lines.push_back("--region " + shell_quote(options.value("region", "")));
+  if (type != "directory")
+    lines.push_back(fmt::format("--{}-file /etc/relevo/{}", type == "s3" ? "key" : "sas", witness::credentials_file));
+  if (options.contains("late_claim")) lines.push_back("--late-claim " + shell_quote(options.value("late_claim", "")));
+  return join(lines, " \\\n  ");
+}
+
 std::string device_add_command(Settings device) {
+  if (device["model"] == "witness") return witness_add_command(device["model_options"]);
   std::vector<std::string> lines{"pcs quorum device add"};
   device["generic_options"].erase("votes");  // follows from the algorithm
   add_option_arguments(lines, "", "", device["generic_options"]);

@@ -14,6 +14,8 @@
 #include "cli/support/process.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/pcs.hpp"
+#include "common/message/codes/supervisor.hpp"
+#include "common/witness/credentials.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/model/fence_devices_file.hpp"
 #include "resmgr/secrets/store/key_files.hpp"
@@ -44,6 +46,8 @@ std::vector<BackupFile> backup_files() {
           {"/etc/sysconfig/sbd", 0644},
           {"/etc/modules-load.d/relevo-softdog.conf", 0644},
           {"/etc/relevo/arbiter.token", 0600},
+          {fmt::format("{}/{}", top.config_dir(), witness::credentials_file), 0600},
+          {fmt::format("{}/{}", top.config_dir(), witness::ca_file), 0600},
           {top.cib_file(), 0640},
           {fence_devices_file(), 0640}};
 }
@@ -108,6 +112,14 @@ Status restore_in_cluster(Session& session, const Arguments& arguments, const st
   return done;
 }
 
+/// With its record of the witness, the node could claim the vote for the old CIB of the backup.
+Status forget_witness_state(const io::Root& root) {
+  for (const auto& path : {root.run_dir() + "/witness-vote", root.state_dir() + "/witness"})
+    if (std::error_code error; !fs::remove(path, error) && error) return fail(msg::supervisor::remove_failed(path));
+  // A power loss must not bring the record back.
+  return io::file_exists(root.state_dir()) ? io::make_durable(root.state_dir()) : Status();
+}
+
 /// Writes the files of the backup to this node. With --plan, only lists them.
 Status restore_files(const Arguments& arguments, const std::string& dir) {
   const auto root = io::find_root(arguments.root);
@@ -116,6 +128,8 @@ Status restore_files(const Arguments& arguments, const std::string& dir) {
   int count = 0;
   for (const auto& [path, mode] : backup_files()) {
     if (!io::file_exists(dir + path)) continue;
+    if (count == 0 && !arguments.plan)
+      if (auto ok = forget_witness_state(root); !ok) return ok;
     // This node's own verdicts are newer, and may distrust a device that the backup still trusts.
     if (path == fence_devices_file() && io::file_exists(root.prefix + path)) continue;
     const auto content = io::read_file(dir + path);

@@ -24,6 +24,10 @@ namespace relevo::cli::service {
 struct LogQuery;
 struct NodeLog;
 }  // namespace relevo::cli::service
+namespace relevo::cli::witness_admin {
+struct NodeRequest;
+struct NodeAnswer;
+}  // namespace relevo::cli::witness_admin
 
 namespace relevo::cli::hostd {
 
@@ -221,6 +225,12 @@ class Operations {
   Operation<Secret, FencingCheck> store_arbiter_token = add({{"sbd", "action", "store-token"}, child, relayed, 30s});
   Operation<Nothing, FencingCheck> check_arbiter_vote = add({{"sbd", "action", "check-vote"}, child, relayed, 30s});
   Operation<Secret, FencingCheck> boot_id = add({{"sbd", "action", "boot-id"}, child, relayed, 30s});
+
+  // `relevo quorum witness`
+  using WitnessOperation = Operation<witness_admin::NodeRequest, witness_admin::NodeAnswer>;
+  WitnessOperation inspect_witness = add({{"witness-inspect"}, child, relayed, 30s, quiet});
+  WitnessOperation test_witness = add({{"witness-test"}, child, relayed, 120s, quiet});
+  WitnessOperation change_witness_files = add({{"witness-files"}, child, relayed, 30s});
 
   // `relevo cluster update`. cli/commands/update/node.hpp defines the requests, which only root can sign.
   Operation<json, json> update_node = add({{"update"}, child, relayed, 10s, quiet});

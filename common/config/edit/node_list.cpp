@@ -26,6 +26,7 @@ std::vector<const Section*> listed_nodes(const Section& root) {
 
 /// Adds or removes `two_node`, because a two-node cluster has its own quorum rule. Source: votequorum(5), "two_node".
 /// A quorum device or auto_tie_breaker replaces that rule, and cannot be combined with it.
+/// Also removes a witness, which needs exactly two nodes.
 void adjust_two_node(Editor& editor, std::size_t node_count) {
   const auto quorum_sections = find_sections(editor.root(), "quorum");
   std::optional<std::size_t> two_node_line;
@@ -34,7 +35,10 @@ void adjust_two_node(Editor& editor, std::size_t node_count) {
     for (const auto& entry : quorum->entries)
       if (entry.key == "two_node") two_node_line = entry.line;
     for (const auto* device : find_sections(*quorum, "device"))
-      if (!first_value(*device, "model").empty()) has_device = true;
+      if (node_count != 2 && first_value(*device, "model") == "witness")
+        editor.erase(*device);
+      else if (!first_value(*device, "model").empty())
+        has_device = true;
   }
   const bool has_tie_breaker = parse_bool(options_at(editor.root(), "quorum")["auto_tie_breaker"]).value_or(false);
   if (node_count == 2 && !two_node_line && !has_device && !has_tie_breaker && !quorum_sections.empty())

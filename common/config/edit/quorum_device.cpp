@@ -67,6 +67,21 @@ Result<AddedDevice> add_device(std::string_view text, std::string_view file, con
   return out;
 }
 
+Result<AddedDevice> set_witness(std::string_view text, std::string_view file, const WitnessConfig& witness) {
+  NamedValues values{{"type", witness.type},
+                     {"location", witness.location},
+                     {"region", witness.region},
+                     {"id", witness.id},
+                     {"late_claim", witness.late_claim ? "" : "no"}};
+  const auto root = parse_sections(text, file);
+  if (root && options_at(*root, "quorum.device")["model"] == "witness")
+    return set_options(text, "quorum.device.witness", values).map([](const std::string& changed) {
+      return AddedDevice{changed, {}};
+    });
+  std::erase_if(values, [](const auto& value) { return value.second.empty(); });
+  return add_device(text, file, {.device = {}, .net = values, .model = "witness"});
+}
+
 Result<std::string> update_device(std::string_view text, const DeviceOptions& options) {
   auto generic = options.device;
   for (const auto& [name, value] : options.net)

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "common/base/result.hpp"
+#include "common/config/cluster_config.hpp"
 #include "common/config/edit/section_options.hpp"
 
 namespace relevo::config {
@@ -28,6 +29,8 @@ struct AddedDevice {
 /// Adds the device at the end of the quorum section. `file` is the name for error messages.
 /// Errors: a syntax error; exists, if there is a device; not_found, if there is no quorum section.
 Result<AddedDevice> add_device(std::string_view text, std::string_view file, const DeviceOptions& options);
+/// Adds a witness like add_device(), or changes the existing one. It does not write `check_interval`.
+Result<AddedDevice> set_witness(std::string_view text, std::string_view file, const WitnessConfig& witness);
 /// Changes the options of the device. An empty value removes an option. Gives the device one vote if the algorithm
 /// becomes ffsplit, as corosync-qdevice(8) requires. Errors: a syntax error.
 Result<std::string> update_device(std::string_view text, const DeviceOptions& options);

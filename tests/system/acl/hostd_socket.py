@@ -14,7 +14,8 @@ WRITE += [("all", {"verb": verb, "hosts": ["missing"]}) for verb in ("start", "s
 EXEMPT: list[Request] = [("all", {"verb": verb, "hosts": ["missing"]}) for verb in ("destroy", "renew")]
 EXEMPT += [(name, {"name": "missing", "hosts": ["missing"]}) for name in """
     accept api-token certificate come-in doctor-host drill-probe end-token go-out history invite join links look membership
-    address-check new-certificate part report sbd service service-logs setup sync-certificate tokens trial unknown-request update""".split()]
+    address-check new-certificate part report sbd service service-logs setup sync-certificate tokens trial unknown-request update
+    witness-files witness-inspect witness-test""".split()]
 ALL = READ + READ_ALL + WRITE + EXEMPT
 
 

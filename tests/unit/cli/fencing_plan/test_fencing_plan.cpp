@@ -117,7 +117,7 @@ TEST_CASE("every offer of the setup is safe, and never relies on watchdogs alone
     INFO(describe(situation, arrangement));
     CHECK(check_arrangement(situation, arrangement));
     CHECK((arrangement.device != nullptr || arrangement.watchdog));
-    if (count == 2 && arrangement.watchdog) CHECK((arrangement.disk || arrangement.arbiter));
+    if (count == 2 && arrangement.watchdog) CHECK((arrangement.disk || arrangement.adds_vote()));
   }
 }
 

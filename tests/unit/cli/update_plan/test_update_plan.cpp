@@ -90,6 +90,17 @@ TEST_CASE_METHOD(UpdateModel, "update: the forecast can refuse the drain and the
   CHECK(failed_with(msg::update::would_lose_quorum));
 }
 
+TEST_CASE_METHOD(UpdateModel, "update: it waits for the witness before a drain and after a reboot") {
+  if (GENERATE(false, true)) run_to("b", Phase::rejoin);
+  seen.cluster.witness_problem = verbatim("not ready");
+  const auto phase = run.phase;
+  for (int i = 0; i < 10; ++i) take_step();
+  CHECK(run.phase == phase);
+  seen.cluster.witness_problem = {};
+  run_to();
+  CHECK(run.state == State::finished);
+}
+
 TEST_CASE_METHOD(UpdateModel, "update: no command runs and no node reboots after someone has ended its standby") {
   run_to("b", GENERATE(Phase::command, Phase::restart));
   seen.cluster.nodes["b"].is_standby = false;

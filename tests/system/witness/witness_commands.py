@@ -1,0 +1,305 @@
+"""The commands that set up, change and remove a witness, with real servers.
+
+usage: witness_commands.py SCENARIO
+"""
+import contextlib
+import json
+import re
+import sys
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+
+from dialogs import on_terminal
+from labkit import BIN, RELEVO, VIP, Lab, Ownership, expect, main, run, wait_until
+from releases import Programs
+from skips import need_program
+from witness_proxy import FaultProxy, Faults
+from witness_servers import REGION, Apache, Azurite, Minio, Nginx, Reply, Server, lab_network
+
+WITNESS = "relevo quorum witness"
+ADD = f"{WITNESS} add"
+CONFIG, CREDENTIALS = "/etc/corosync/corosync.conf", "/etc/relevo/witness.credentials"
+NODES, NODO2 = ("nodo1", "nodo2"), "172.31.0.12"
+
+
+class SetupOnlyProxy(FaultProxy):
+    """Passes the tests of the setup, but no check of the membership daemons."""
+
+    def answer(self, client: str, method: str, target: str, headers: dict[str, str], body: bytes) -> Reply | None:
+        return super().answer(client, method, target, headers, body) if "/setup-test/" in target else None
+
+
+class Pair:
+    """Two nodes that share an address, as after the quick start."""
+
+    def __init__(self, lab: Lab) -> None:
+        self.lab, self.network = lab, lab_network(lab.name)
+        self.secrets: set[str] = set()
+        self.shell(f"relevo vip add {VIP}")
+        self.join("nodo2")
+
+    def join(self, node: str) -> None:
+        self.shell(self.shell("relevo vip invite").splitlines()[-1], node=node)
+
+    def shell(self, line: str, *texts: str, node: str = "nodo1", succeeds: bool = True, stdin: str = "") -> str:
+        done = run(RELEVO, "lab", "exec", "--name", self.lab.name, node, "--", "sh", "-ec", line, check=False, timeout=400, input=stdin, errors="replace")
+        output: str = done.stdout + done.stderr
+        assert not any(secret in output for secret in self.secrets), f"the output of '{line}' has a credential"
+        if texts or (done.returncode == 0) != succeeds:
+            print(f"{node}$ {line}\n{output}", end="")
+            expect((done.returncode == 0) == succeeds and all(text in output for text in texts), f"it {'succeeds' if succeeds else 'fails'} with {texts}")
+        return output
+
+    def write_key(self, text: str, path: str = "/etc/key") -> str:
+        self.secrets.update(re.findall(r"(?:secret_access_key = |sig=)(\S+)", text))
+        self.shell(f"cat > {path}", stdin=text)
+        return path
+
+    def s3(self, store: Server, url: str = "") -> str:
+        """Copies the store's files to nodo1, and returns the arguments for it."""
+        ca = f" --ca-file {self.write_key(store.ca_file.read_text(), '/etc/ca')}" if store.ca_file and not url else ""
+        return f"s3 {url or store.url} --region {REGION} --key-file {self.write_key(store.credentials())}{ca}"
+
+    def files(self, node: str) -> str:
+        return self.shell("sha256sum /etc/relevo/witness* /run/relevo/*.previous 2>/dev/null || true", node=node)
+
+    def settings(self) -> list[str]:
+        return [self.shell(f"grep -v config_version {CONFIG} | sort", node=node) + self.files(node) for node in NODES]
+
+    def refuses(self, line: str, *texts: str) -> None:
+        before = self.settings()
+        self.shell(line, *texts, succeeds=False)
+        expect(self.settings() == before, "nothing has changed")
+
+    def wait_for(self, state: str, node: str = "nodo1") -> None:
+        wait_until(f"the witness is {state} on {node}", lambda: json.loads(self.shell(f"{WITNESS} status --json", node=node))["state"] == state, 60, 0.5)
+
+    def witness_id(self) -> str:
+        return self.shell(f"grep -w id: {CONFIG}")
+
+    @contextlib.contextmanager
+    def undisturbed(self) -> Iterator[None]:
+        self.lab.wait_one_owner()
+        with Ownership(self.lab) as ownership:
+            yield
+        expect(all(gained for _, _, gained in ownership.events) and not ownership.longest_overlap(), "the address has stayed on its node")
+
+    def check_no_credential_is_stored(self) -> None:
+        """shell() fails if its output has a credential."""
+        self.shell("relevo report /tmp/report.tar.gz; tar xOf /tmp/report.tar.gz; relevo history; pcs config")
+        for node in NODES:
+            self.shell("find /var/log /var/lib/relevo* /run/relevo* -type f -exec cat {} + || true", node=node)
+
+
+@contextlib.contextmanager
+def pair_and_proxy(nodes: int = 2, systemd: bool = False, watchdog: int = 0) -> Iterator[tuple[Pair, FaultProxy]]:
+    with Lab(nodes, bare=True, systemd=systemd, watchdog=watchdog) as lab, Minio(lab_network(lab.name), tls=True) as store, FaultProxy(store) as proxy:
+        yield Pair(lab), proxy
+
+
+def refusals() -> None:
+    with pair_and_proxy() as (pair, proxy):
+        store = proxy.store
+        add = f"{ADD} {pair.s3(store)}"
+        pair.refuses(add.replace("/witness", "/missing"), "bucket")
+        pair.refuses(add.replace(f":{store.port}", ":1"), "connect")
+        pair.refuses(add.replace(REGION, "eu-west-9"), "region")
+        pair.refuses(add.replace("--ca-file /etc/ca", ""), "certificate")
+        for wrong in (store.credentials().replace(store.secret, "wrong-secret"), store.secret):
+            pair.refuses(add.replace("/etc/key", pair.write_key(wrong, "/etc/wrong")), "key")
+        for host, cause in (("localhost", "loopback"), ("[::1]", "loopback"), (NODO2, "belongs to the node nodo2"), (VIP, f"manages {VIP}")):
+            pair.refuses(add.replace(pair.network.address, host), cause)
+        pair.refuses(f"{ADD} directory /var/tmp", "NFS")
+        pair.refuses(f"{ADD} directory /missing", "cannot open the directory")
+        store.add_bucket("other")
+        for faults, cause in ((Faults(bucket="other"), "same bucket"), (Faults(strip_condition=True), "overwrote"), (Faults(down=True), "nodo2"),
+                              (Faults(clock_offset=3600), "clock")):
+            with proxy.faulty(faults, NODO2):
+                pair.refuses(f"{ADD} {pair.s3(store, proxy.url)}", cause, "plain HTTP")
+        expect(store.names() == [], "no test object remains")
+        pair.check_no_credential_is_stored()
+        pair.shell("relevo resource create share ocf:heartbeat:Filesystem device=172.31.0.1:/a directory=/var/tmp/share/ fstype=nfs --disabled --force")
+        for node in NODES:
+            pair.shell("mkdir -p /var/tmp/share/witness", node=node)
+        pair.refuses(f"{ADD} directory /var/tmp/share/witness", "resource share manages")
+        pair.shell("relevo quorum device add model net host=172.31.0.1 --force")
+        pair.refuses(add, "uses the arbiter")
+        pair.shell("relevo quorum device remove; relevo cluster stop nodo2 --force")
+        pair.refuses(add, "is offline")
+
+
+def unsafe_stores() -> None:
+    with Lab(2, bare=True) as lab:
+        pair = Pair(lab)
+        for server, cause in ((Nginx, "overwrote"), (Apache, "several simultaneous")):
+            with server(pair.network) as store:
+                pair.refuses(f"{ADD} {pair.s3(store)}", cause)
+                expect(store.names() == [], "no test object remains")
+
+
+def changes() -> None:
+    with pair_and_proxy() as (pair, proxy), pair.undisturbed(), ThreadPoolExecutor(1) as thread:
+        store, original = proxy.store, pair.settings()
+        add = f"{ADD} {pair.s3(store, proxy.url)}"
+        pair.refuses(f"{add} > /tmp/out 2>&1 & until grep -qs 'Testing races' /tmp/out; do kill -0 $!; sleep 0.1; done; kill $!; wait $! || ! cat /tmp/out",
+                     "Nothing was changed")
+        with proxy.faulty(Faults(delay=0.03), NODO2):
+            adding = thread.submit(pair.shell, add, "is ready", "two_node")
+            wait_until("the setup ends", lambda: all(pair.shell("ps axeww", node=node) for node in NODES) and adding.done(), 120, 0.5)
+        races, won = map(int, re.findall(r"of (\d+) races .* won (\d+)", adding.result())[0])
+        expect(0 < won < races, "a distant node wins races too")
+        expect(not any("setup-test" in name for name in store.names()), "no test object remains")
+        pair.shell(f"stat -c %a {CREDENTIALS}; pcs quorum device status", "600", "ready", node="nodo2")
+        first = pair.witness_id()
+        with proxy.faulty(Faults(delay=0.3)):
+            pair.shell(f"{ADD} --late-claim no; pcs quorum config", "half of the deadline", "late_claim: no")
+        pair.shell(f"rm {CREDENTIALS}", node="nodo2")
+        pair.refuses(f"{WITNESS} test", "nodo2")
+        pair.shell(f"{WITNESS} status; {ADD} --late-claim yes", "Problem:", "is ready")
+        expect(pair.witness_id() == first and pair.files("nodo1") == pair.files("nodo2"), "the repair keeps the ID")
+        pair.shell(f"{ADD} {pair.s3(store)}", "is ready")
+        expect(pair.witness_id() != first, "another location gets a new ID")
+        pair.refuses(f"{ADD} --ca-file /dev/null", "certificate")
+        with SetupOnlyProxy(store) as failing:
+            pair.refuses(f"{ADD} {pair.s3(store, failing.url)}", "previous configuration was restored")
+        pair.shell(f"{WITNESS} test", "passed all tests", node="nodo2")
+        pair.check_no_credential_is_stored()
+        pair.shell(f"{WITNESS} remove", "two_node is set", "fencing is disabled")
+        expect(pair.settings() == original, "the settings and files are those from before the witness")
+
+
+def azure() -> None:
+    with Lab(2, bare=True) as lab, Azurite(lab_network(lab.name)) as store:
+        pair = Pair(lab)
+        add = f"{ADD} azure {store.url} --sas-file"
+        pair.refuses(f"{add} {pair.write_key(store.credentials(valid_for=-3600))}", "expired")
+        pair.refuses(f"{add} {pair.write_key(store.credentials('r'))}", "SAS")
+        with pair.undisturbed():
+            pair.shell(f"{add} {pair.write_key(store.credentials())}", "is ready")
+            first, files = pair.witness_id(), pair.files("nodo2")
+            pair.refuses(f"{add} {pair.write_key(store.credentials('rcw'))}", "delete")
+            pair.shell(f"{ADD} --sas-file - < {pair.write_key(store.credentials(valid_for=9e7))}", "is ready")
+            expect(pair.witness_id() == first and pair.files("nodo2") != files, "new credentials keep the ID")
+            pair.check_no_credential_is_stored()
+            pair.shell("relevo cluster stop nodo2")
+            pair.wait_for("holding")
+            pair.shell(f"{add} {pair.write_key(store.credentials())}", "keeps its previous credentials")
+            pair.shell("pcs quorum device remove", "two_node is set", "nodo2.example.com may still have")
+            pair.shell("relevo quorum status; relevo cluster start nodo2; crm_resource --wait", "Quorate")
+            wait_until("nodo2 adopts the removal", lambda: "two_node" in pair.shell(f"cat {CONFIG}", node="nodo2"))
+
+
+def stops() -> None:
+    with pair_and_proxy() as (pair, proxy):
+        pair.shell(f"{ADD} {pair.s3(proxy.store, proxy.url)}", "is ready")
+        with pair.undisturbed():
+            for command in ("stop", "stop nodo2", "renew", "node remove nodo2"):
+                with proxy.faulty(Faults(down=True)):
+                    pair.refuses(f"relevo cluster {command}", "witness", "lose quorum")
+                pair.wait_for("ready")
+            pair.shell("relevo cluster renew --all; relevo cluster stop nodo2; relevo cluster renew", "installed version")
+        pair.shell("relevo cluster stop; relevo cluster start nodo2")
+        pair.wait_for("stale", "nodo2")
+        pair.shell(f"{WITNESS} remove", "without quorum", node="nodo2", succeeds=False)
+        pair.shell("pcs quorum unblock", "powered off", "will be lost", node="nodo2", succeeds=False)
+        pair.shell("pcs quorum unblock --force", "Quorum unblocked", node="nodo2")
+        pair.lab.wait_owner("nodo2")
+        pair.shell("relevo cluster start")
+        pair.wait_for("ready")
+        with proxy.faulty(Faults(down=True)):
+            pair.shell("relevo cluster stop --all")
+        pair.shell("relevo cluster start --wait; relevo quorum status", "Waiting for the vote", "Quorate")
+        pair.lab.wait_owner("nodo1")
+
+
+def recovery() -> None:
+    with pair_and_proxy() as (pair, proxy):
+        pair.shell(f"{ADD} {pair.s3(proxy.store)}", "is ready")
+        before = pair.settings()
+        for node in NODES:
+            pair.shell("relevo config backup /var/tmp/backup", node=node)
+        pair.shell("relevo cluster stop --all; relevo cluster destroy nodo2")
+        expect(not pair.files("nodo2") + pair.shell("find /var/lib/relevo -name witness", node="nodo2"), "a destroyed node has no credentials or record")
+        restore = "relevo config restore /var/tmp/backup.tar.bz2 --local; relevo cluster start --wait"
+        pair.shell(restore, "no record")
+        pair.shell(restore, node="nodo2")
+        pair.wait_for("ready")
+        expect(pair.settings() == before, "the backup has the credentials and the CA certificate")
+        pair.lab.wait_one_owner()
+
+
+def node_changes() -> None:
+    with pair_and_proxy(nodes=3) as (pair, proxy), pair.undisturbed():
+        add = f"{ADD} {pair.s3(proxy.store)}"
+        pair.join("nodo3")
+        pair.refuses(add, "exactly two nodes")
+        pair.shell(f"relevo cluster node remove nodo3; {add}; relevo cluster destroy nodo2", "is ready")
+        pair.wait_for("holding")
+        pair.refuses("relevo cluster node add nodo3 addr=172.31.0.13", "is offline")
+        pair.shell(f"relevo cluster node add nodo2 addr={NODO2} --start", "added")
+        pair.wait_for("ready")
+        pair.shell("relevo cluster node add nodo3 addr=172.31.0.13 --start", "witness was removed")
+        expect(pair.lab.votes("nodo3") == 3 and "witness" not in "".join(pair.settings()), "three nodes have no witness or credentials")
+        pair.shell(f"relevo cluster node remove nodo3; {add}; relevo cluster node remove nodo2; relevo quorum status", "witness was removed", "Quorate")
+
+
+def fencing() -> None:
+    with pair_and_proxy(watchdog=1) as (pair, proxy):
+        lab, store = pair.lab, proxy.store
+        setup = f"relevo fencing setup --yes --watchdog --witness {pair.s3(store)}"
+        pair.refuses("relevo fencing setup --watchdog --yes", "--witness")
+        pair.refuses(f"{setup} --arbiter 172.31.0.1", "only one quorum device")
+        pair.refuses(setup.replace(REGION, "eu-west-9"), "region")
+        pair.refuses(f"{setup} > /tmp/out 2>&1 & until grep -q witness {CONFIG}; do kill -0 $!; sleep 0.02; done; kill $!; wait $! || ! cat /tmp/out",
+                     "previous fencing configuration")
+        for node in NODES:
+            pair.shell("mkdir -p /sys/class/dmi/id; echo Scaleway > /sys/class/dmi/id/sys_vendor", node=node)
+        pair.refuses("relevo fencing setup", "as a witness")
+        pair.shell(f"{setup} --plan", "rises to 30000 ms")
+        for node in NODES:
+            pair.shell("rm /sys/class/dmi/id/sys_vendor", node=node)
+        on_terminal([RELEVO, "lab", "exec", "--name", lab.name, "nodo1", "--", "relevo", "fencing", "setup"],
+                    [("Arrangement [1]", "2"), ("Type of the witness", "s3"), ("URL", store.url), ("Region", REGION), ("access key", "/etc/key"),
+                     ("CA certificate", "/etc/ca"), ("Continue?", "y"), ("Test fencing now?", "y")])
+        pair.shell(setup, "Fencing is enabled")
+        for command in (f"{WITNESS} remove", "pcs quorum device remove"):
+            pair.refuses(command, "needs a third vote")
+        pair.shell("relevo stonith sbd disable; relevo fencing setup --watchdog --yes", "Fencing is enabled")
+        with pair.undisturbed():
+            pair.shell(f"{ADD} {pair.s3(store, proxy.url)}; relevo cluster renew --all", "is ready")
+            with proxy.faulty(Faults(down=True)):
+                pair.refuses("relevo fencing test nodo2 --yes", "could not claim")
+        expect(lab.resets() == {"nodo1": 0, "nodo2": 1}, "only the test has reset a node")
+        pair.wait_for("ready")
+        lab.lab("power-off", "nodo1")
+        lab.wait_owner("nodo2", 60)
+
+
+def update() -> None:
+    need_program("/lib/systemd/systemd", "systemd")
+    with pair_and_proxy(systemd=True) as (pair, proxy):
+        pair.shell(f"{ADD} {pair.s3(proxy.store, proxy.url)}", "is ready")
+        line = "relevo cluster update --run true --reboot always"
+        with proxy.faulty(Faults(down=True)):
+            pair.refuses(line, "witness is not ready")
+        with Ownership(pair.lab) as ownership:
+            pair.shell(f"{line} | sed '/update continues/q'", "update continues")
+            wait_until("the update is complete", lambda: "is complete" in pair.lab.sh("nodo2", "relevo", "cluster", "update", "--status", check=False), 400, 2)
+        expect([node for _, node, gained in ownership.events if not gained] == ["nodo1"], "the address has moved once")
+        pair.wait_for("ready")
+
+
+def mixed() -> None:
+    need_program("/lib/systemd/systemd", "systemd")
+    with Programs("698a7f79") as former, pair_and_proxy(systemd=True) as (pair, proxy):
+        add, restart = f"{ADD} {pair.s3(proxy.store)}", "systemctl restart relevo-hostd-helper relevo-hostd"
+        pair.shell(f"relevo cluster stop; mount --bind {former.top}/bin {BIN}; {restart}; relevo cluster start", node="nodo2")
+        with pair.undisturbed():
+            pair.refuses(add, "nodo2", "Upgrade it")
+            pair.shell(f"umount --lazy {BIN}; {restart}", node="nodo2")
+            pair.refuses(add, "nodo2")
+            pair.shell("relevo cluster renew", node="nodo2")
+            pair.shell(add, "is ready")
+
+
+main({one.__name__: one for one in (refusals, unsafe_stores, changes, azure, stops, recovery, node_changes, fencing, update, mixed)}[sys.argv[1]])
