@@ -2,9 +2,9 @@
 #include "membership/witnessd/bucket.hpp"
 
 #include <ctime>
-#include <thread>
 #include <utility>
 
+#include "common/io/blocking_wait.hpp"
 #include "common/io/spawn.hpp"
 #include "common/message/codes/witness_store.hpp"
 #include "membership/witnessd/reply.hpp"
@@ -108,7 +108,7 @@ Result<Answer> Buckets::exchange(const Job& job, const std::string& credentials,
         date && answer.error.is(msg::witness_store::wrong_clock) && !job.store.credentials)
       clock_offset_ = date->seconds - std::time(nullptr);
     else if (reply->status == 409 || reply->status == 429)  // another request for this name is in progress
-      std::this_thread::sleep_for(attempt * attempt * 25ms);
+      io::blocking_wait(attempt * attempt * 25ms);
     else
       return answer;
   }

@@ -10,8 +10,8 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <thread>
 
+#include "common/io/blocking_wait.hpp"
 #include "common/io/fd.hpp"
 #include "common/message/codes/witness_store.hpp"
 
@@ -104,7 +104,7 @@ Result<Answer> perform_in_directory(const std::string& path, const Request& requ
     return error == ESTALE || error == EBUSY || error == EAGAIN || (creates && error == ENOENT);
   };
   for (int retry = 0; retry < 5 && is_transient(); ++retry) {
-    std::this_thread::sleep_for(std::chrono::milliseconds(retry * 150));
+    io::blocking_wait(std::chrono::milliseconds(retry * 150));
     error = perform_on_share(top.get(), request, answer.body);
   }
   if (error == 0 || (error == ENOENT && request.kind == Request::Kind::remove)) return answer;

@@ -303,7 +303,7 @@ end:
   /* The witness can detect a backup only if it is from before the peer's claim, or two cycles old. */
   :: d_step { !is_calm && !is_up[n] && !was_damaged ->
        misses_change[n] = has_run[peer(n)] || open_records > 1;
-       forget(n); position[n] = 0; stored(n) = 4 + OPEN; was_damaged = true }
+       forget(n); known_unblocks[n] = 0; position[n] = 0; stored(n) = 4 + OPEN; was_damaged = true }
 #endif
   od
 }
