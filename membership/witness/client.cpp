@@ -189,7 +189,9 @@ UserMessage Client::trouble() const {
   if (local_.saved.is_suspended) return msg::witness::condition_ignored();
   if (!local_.health.problem().empty()) return local_.health.problem();
   if (!disk_error_.empty()) return msg::witness::state_not_saved(disk_error_);
-  if (cycle_ && cycle_->claim_time() > local_.deadline() / 2) return msg::witness::slow(to_ms(local_.deadline()));
+  // A single slow cycle is normal, for example the first one, which starts relevo-witness.
+  if (std::min(local_.claim_time, local_.previous_claim_time) > local_.deadline() / 2)
+    return msg::witness::slow(to_ms(local_.deadline()));
   return {};
 }
 
@@ -236,7 +238,7 @@ Summary Client::summary(Instant now) const {
           .peer_trouble = local_.peer ? local_.peer->trouble : std::string(),
           .checks = health.checks(),
           .since_check = health.checks() != 0 ? std::optional(now - health.checked()) : std::nullopt,
-          .claim_time = cycle_ ? cycle_->claim_time() : Duration{},
+          .claim_time = local_.claim_time,
           .deadline = local_.deadline(),
           .can_unblock = !local_.situation.has_peer && !local_.holds};
 }

@@ -62,7 +62,7 @@ void Cycle::send(Step step, const Request& request, Local& local, Instant now) {
 void Cycle::enter(Phase phase, const Local& local, Instant now) {
   own_.phase = phase;
   const auto interval = local.settings.check_interval;
-  const bool is_slow = last_time_ > local.deadline() / 2;
+  const bool is_slow = local.claim_time > local.deadline() / 2;
   restart_at_ = now + (phase != Phase::done ? longest_wait
                        : is_slow            ? std::min(interval, slow_store_interval)
                                             : interval);
@@ -72,10 +72,6 @@ void Cycle::fail(const UserMessage& problem, Local& local, Instant now) {
   has_failed_ = true;
   local.health.record(problem, now);
   restart_at_ = now + local.health.retry_delay();
-}
-
-Duration Cycle::claim_time() const {
-  return previous_time_ == Duration{} ? last_time_ : std::min(last_time_, previous_time_);
 }
 
 void Cycle::advance(Local& local, bool is_claiming, Instant now) {
@@ -192,7 +188,7 @@ void Cycle::on_survey_result(Step step, const Answer& answer, Local& local, Inst
       local.saved.is_suspended = true;
       return fail(msg::witness::condition_ignored(), local, now);
     }
-    previous_time_ = std::exchange(last_time_, read_time_ + elapsed);
+    local.previous_claim_time = std::exchange(local.claim_time, read_time_ + elapsed);
     own_.found = record_;
     is_open_ = is_open_ && record_.is_open();
     return enter(Phase::surveyed, local, now);

@@ -25,8 +25,6 @@ class Cycle {
   [[nodiscard]] bool is_open() const { return is_open_; }
   /// See WitnessView::sync_request.
   [[nodiscard]] std::uint64_t sync_request() const { return sync_request_; }
-  /// Returns how long a read and a creation took. It is the better one of the last two cycles.
-  [[nodiscard]] Duration claim_time() const;
 
  private:
   enum class Step : std::uint8_t {
@@ -64,7 +62,7 @@ class Cycle {
   Instant restart_at_{};
   std::uint64_t log_seed_;
   std::uint64_t sync_request_ = 0;
-  Duration read_time_{}, last_time_{}, previous_time_{};
+  Duration read_time_{};
   bool has_checked_unblocks_ = false;  ///< that log has had no gap since the last rollback
   bool has_failed_ = false, is_new_log_ = false, awaits_sync_ = false, has_recorded_ = false, is_open_ = false;
 };

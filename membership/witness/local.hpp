@@ -44,6 +44,7 @@ struct Local {
   ManagerReport manager{};
   std::optional<Statement> peer{};  ///< the peer's last statement in the current ring
   Health health{};
+  Duration claim_time{}, previous_claim_time{};  ///< of a read and a creation, in the last two cycles
   Output out{};
 
   /// Returns how long a node stays in doubt.

@@ -2,6 +2,7 @@
 // Resources that are unmanaged or in maintenance mode keep running.
 #include "resmgr/controller/node/shutdown.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "common/base/assert.hpp"
@@ -37,6 +38,15 @@ bool has_unresolved_failure(const NodeView& node) {
   for (const auto resource : node.replica.history().node(node.uuid()).resources())
     if (op_history::has_failed_last(resource)) return true;
   return false;
+}
+
+/// Returns whether the other node of a cluster with a witness is shutting down too, and is running an operation.
+bool is_peer_stopping(const NodeView& node) {
+  const auto& replica = node.replica;
+  return replica.quorum().witness && std::ranges::any_of(replica.seniority(), [&](const auto& member) {
+           return member.node != node.id() && replica.is_shutting_down(member.node) &&
+                  has_pending(replica.cib(), replica.uuid_of(member.node));
+         });
 }
 }  // namespace
 
@@ -92,6 +102,9 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   }
   // A peer that has only just returned could not continue alone yet.
   if (is_drained && conditions.awaits_witness) is_drained = turn.now >= *drained_at_ + witness_time;
+  // That peer would need a claim to finish, and its share may be unmounted already. The wait bridges two operations.
+  if (can_hand_over && is_peer_stopping(node)) peer_stops_until_ = turn.now + std::chrono::seconds(1);
+  is_drained = is_drained && (replica.is_idle() || turn.now >= peer_stops_until_);
   RELEVO_ASSERT(!is_drained || history.actives_without_entries().empty(),
                 "rule P8: the node leaves with an active resource that its history does not show");
   // A resource counts as active here until its migration has ended, even after a successful stop. A node that gave up

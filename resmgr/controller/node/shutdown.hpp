@@ -56,6 +56,7 @@ class Shutdown {
   Instant replan_ends_{};            ///< until then, the DC may not have noticed that a resource is managed again
   bool has_sent_announcement_ = false;
   bool is_finished_ = false;
+  Instant peer_stops_until_{};
 };
 
 }  // namespace relevo::controller
