@@ -51,7 +51,8 @@ void Stack::Impl::configure_witness(Instant now) {
       .check_interval = device.witness->check_interval,
       .grace = configured_totem.failure_grace.after_detection,
       .detection_skew = std::max<Duration>(configured_totem.link_timeout, links.patience() - 400ms),
-      .name = own_name};
+      .name = own_name,
+      .repeats_requests = device.witness->type != "directory"};
   if (witness) return witness->configure(settings, now);
   client_id = id;
   const auto seed = Rng(incarnation.value).fork(configured_version).next();

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 #include "common/message/codes/witness.hpp"
 
@@ -159,7 +160,7 @@ void Claimant::run_claim(Local& local, Instant now) {
                    local.knows_unblocks ? std::nullopt : std::optional(next_unblock(local.saved)));
   }
   if (claim_ && !call_.is_open()) call_.send(claim_->request(), local, now);
-  if (mode_ == Claim::Mode::prompt) call_.repeat(repeat_interval, local, now);
+  if (mode_ == Claim::Mode::prompt && local.settings.repeats_requests) call_.repeat(repeat_interval, local, now);
 }
 
 void Claimant::run_unblock(Local& local, Instant now) {
@@ -183,7 +184,8 @@ void Claimant::on_outcome(Claim::Outcome outcome, Local& local, Instant now) {
   claim_.reset();
   if (!has_failed) finding_ = outcome;
   // Rule 3. This is stored, because a rollback can remove the peer's claim.
-  if (outcome == Claim::Outcome::stale) local.saved.is_stale = true;
+  if (outcome == Claim::Outcome::stale && !std::exchange(local.saved.is_stale, true))
+    local.out.notes.push_back({Level::warning, msg::witness::peer_has_claimed(local.settings.peer_name)});
   const bool has_read = outcome == Claim::Outcome::possible || outcome == Claim::Outcome::not_created;
   reading_since_ = has_read ? std::optional(reading_since_.value_or(now)) : std::nullopt;
   if (now < prompt_until_ && !local.saved.is_stale)

@@ -23,6 +23,7 @@ struct Settings {
   Duration grace = 3s;              ///< FailureGrace::after_detection
   Duration detection_skew = 400ms;  ///< how much later than this node the peer may detect a split
   std::string name{};
+  bool repeats_requests = true;  ///< on a share, the kernel retransmits, and a copy would only delay the original
 };
 
 /// The membership, as this node sees it.

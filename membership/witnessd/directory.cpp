@@ -71,10 +71,12 @@ int read_object(int folder, const std::string& name, std::string& body) {
 int perform_on_share(int top, const Request& request, std::string& body) {
   const auto slash = request.name.find('/');
   const auto folder_name = request.name.substr(0, slash), name = request.name.substr(slash + 1);
-  if (request.kind == Request::Kind::create && ::mkdirat(top, folder_name.c_str(), 0755) != 0 && errno != EEXIST)
-    return errno;
-  io::Fd folder;
-  if (const int error = open_fresh(top, folder_name, O_DIRECTORY, folder); error != 0) return error;
+  io::Fd folder(::openat(top, folder_name.c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC));
+  if (!folder.valid()) {
+    if (request.kind == Request::Kind::create && ::mkdirat(top, folder_name.c_str(), 0755) != 0 && errno != EEXIST)
+      return errno;
+    if (const int error = open_fresh(top, folder_name, O_DIRECTORY, folder); error != 0) return error;
+  }
   if (request.kind == Request::Kind::create) return create_object(folder.get(), name, request.body);
   if (request.kind == Request::Kind::read) return read_object(folder.get(), name, body);
   // The read keeps a cached absence from hiding the object.
