@@ -41,6 +41,8 @@ Info Quorum::info() const {
 bool Quorum::on_transitional(const Configuration& configuration) {
   complete_ = false;
   if (!options_.configured || !view_.quorate) return false;
+  // The vote of a witness has no lease, so its holder keeps quorum while the peer joins.
+  if (members_.size() == 1 && view_.witness && view_.witness->holder == self_) return false;
   // The arbiter's vote was for the ring that is over.
   auto left = present();
   left.device = 0;
