@@ -106,7 +106,7 @@ Status check_witness_credentials(const io::Root& root, const config::DeviceConfi
   } else if (const auto key = witness::parse_access_key(*text); !key) {
     return pass(key.error());
   }
-  struct stat file {};
+  struct stat file{};
   if (::stat(path.c_str(), &file) == 0 && (file.st_uid != ::geteuid() || (file.st_mode & (S_IRWXG | S_IRWXO)) != 0))
     return fail(msg::witness_report::credentials_exposed(path));
   return {};

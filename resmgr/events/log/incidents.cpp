@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "common/message/codes/event.hpp"
+#include "common/message/codes/witness.hpp"
 #include "resmgr/events/log/incident_tracker.hpp"
 #include "resmgr/events/log/planned_causes.hpp"
 
@@ -105,6 +106,12 @@ class HistoryAnalyzer {
       result_.incidents.push_back(
           {incident_, fault_cause_of(kind), item, node_.empty() ? entry().origin : node_, resource_, now(), now(), {}});
     auto& incident = result_.incidents[position->second];
+    // With a witness, each loss of a node begins with a claim, during which the survivor has no quorum.
+    if (kind == EventClass::node_lost && !incident.cause_message.find(msg::witness::undecided).empty()) {
+      incident.cause = Cause::node_lost;
+      incident.cause_message = item;
+      incident.node = node_;
+    }
     incident.ended_ms = std::max(incident.ended_ms, now());
     if (incident.entries.empty() || incident.entries.back() != index_) incident.entries.push_back(index_);
     if (is_new || kind == EventClass::operation_failed) last_faults_[incident_] = {fault_cause_of(kind), item, index_};

@@ -67,7 +67,9 @@ def check_ignored_condition(cluster: WitnessCluster, token: str) -> None:
         node, peer = cluster.roles()
         cluster.relevo(peer, "drill site --kind fence --yes", check=False)
         expect(cluster.owner() == node and not cluster.reset_nodes(), "a drill does not fence a node")
-    wait_for_mail(cluster, "the witness problem has ended", 30)
+    record = cluster.witness.report("nodo1")["record"]
+    wait_until("the cycles succeed again", lambda: cluster.witness.report("nodo1")["record"] > record, 20, 0.3)
+    wait_for_mail(cluster, "the witness problem has ended", 60)  # 12 cycles must succeed if the fault began just before a race
     cluster.witness.wait_until_ready()
 
 
@@ -80,8 +82,8 @@ def check_credentials(cluster: WitnessCluster) -> None:
     expect(CREDENTIALS in doctor(cluster), "the doctor finds missing credentials")
     moved.rename(file)
     cluster.witness.wait_until_ready()
-    cluster.relevo("nodo1", "cluster report /var/tmp/report.tar.gz")
-    with tarfile.open(cluster.path("nodo1", "/var/tmp/report.tar.gz")) as archive:
+    cluster.relevo("nodo1", "cluster report /var/tmp/report.tar.bz2")
+    with tarfile.open(cluster.path("nodo1", "/var/tmp/report.tar.bz2")) as archive:
         text = b"".join(member.read() for member in map(archive.extractfile, archive) if member).decode()
     expect("Witness   ready" in text and cluster.witness.store.secret not in text, "the cluster report has the state of the witness, and no credential")
 
@@ -96,10 +98,10 @@ def check_failovers(cluster: WitnessCluster, token: str) -> None:
         wait_until("a stale node is not ready to take over", lambda: "still holds" in cluster.relevo(node, "status failover", check=False), 30, 0.5)
     cluster.recover("a power loss", [])
     incidents = cluster.relevo(peer, "history --incidents")
-    print(incidents)
-    print(cluster.relevo(node, "drill site --kind fence --yes"))
+    expect("The drill passed" in cluster.relevo(node, "drill site --kind fence --yes"), "a drill fences a node while the witness is ready")
     cluster.recover("a drill", [peer])
     read_reports(cluster, token)
+    expect(incidents.count("\n") == 1 and f"{node}.example.com is lost" in incidents, f"the loss and return of a node are one incident: {incidents}")
 
 
 def test() -> None:

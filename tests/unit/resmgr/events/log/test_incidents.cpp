@@ -7,6 +7,7 @@
 #include "common/base/rng.hpp"
 #include "common/message/codes/change.hpp"
 #include "common/message/codes/event.hpp"
+#include "common/message/codes/witness.hpp"
 #include "resmgr/events/log/incidents.hpp"
 #include "resmgr/events/log/journal_fields.hpp"
 
@@ -78,6 +79,14 @@ TEST_CASE("the half that wins the vote of the arbiter keeps its incident") {
                  at(5001, code::node_lost("n1"), 0, "n2"), at(5002, code::quorum_lost(""), 0, "n1"),
                  at(5003, code::node_lost("n2"), 0, "n1"), at(5500, code::quorum_gained("")),
                  at(5821, started("n2"), 20)}) == "vip n1>n2 node_lost [5000] 1100+0+0+20;");
+}
+
+TEST_CASE("an incident that begins with a claim of the witness names the lost node") {
+  const auto analysis = analyze_history(
+      {at(0, code::quorum_lost(msg::witness::undecided()), 0, "n2"), at(1, code::node_lost("n1"), 0, "n2")});
+  REQUIRE(analysis.incidents.size() == 1);
+  CHECK(analysis.incidents[0].cause == Cause::node_lost);
+  CHECK(analysis.incidents[0].node == "n1");
 }
 
 TEST_CASE("a failed start is the cause for the resources that follow it") {
