@@ -174,7 +174,7 @@ bool Client::is_refused(const RingId&) const {
   return !local_.holds && (is_stale() || local_.saved.is_suspended || local_.saved.chain.empty());
 }
 
-/// Doubt is no vouch, because the peer may have won already.
+/// Doubt does not count as a vouch, because the peer may have won already.
 std::optional<Instant> Client::last_vouch() const { return local_.holds ? std::optional(vouched_) : std::nullopt; }
 
 std::optional<Instant> Client::next_deadline() const {

@@ -24,7 +24,7 @@
  *  16  A node claims before it accepts a change that the peer cannot store.
  *  17  Without fencing, the winner waits for the end of the peer's doubt.
  *  18  Doubt ends at the deadline.
- *  19  Doubt is no vouch.
+ *  19  Doubt does not count as a vouch.
  *  20  The silence of the witness begins with the open record after the peer's claim.
  *  21  A claim ends at the peer's unblock (rule 8).
  */

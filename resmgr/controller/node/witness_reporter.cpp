@@ -29,7 +29,8 @@ void WitnessReporter::report(Conditions conditions, const Disks& disks, const No
   const auto& replica = node.replica;
   // The quorum is also unknown while the membership daemon restarts, and its next process needs the report again.
   if (!replica.quorum().witness) return sent_.reset();
-  report_.is_leaving = conditions.is_leaving;
+  // `relevo cluster stop --all` marks both nodes before it stops either process.
+  report_.is_leaving = conditions.is_leaving || replica.is_shutting_down(node.id());
   report_.has_fencing = replica.is_fencing_enabled();
   report_.is_in_sync = node.sync.is_synced() && replica.seniority().size() == 2 && have_working_disks(replica);
   report_.needs_vote = needs_vote(conditions, node, turn.now);
@@ -60,7 +61,7 @@ bool WitnessReporter::needs_vote(Conditions conditions, const NodeView& node, In
   alone_since_ = is_alone ? std::optional(alone_since_.value_or(now)) : std::nullopt;
   if (!is_alone) return can_store && !have_working_disks(replica);
   return now >= *alone_since_ + restart_time &&
-         (conditions.has_changes || (!replica.may_act() && !conditions.is_leaving));
+         (conditions.has_changes || (!replica.may_act() && !report_.is_leaving));
 }
 
 void WitnessReporter::publish(const NodeView& node, OwnAttributes& own_attributes) {
