@@ -46,6 +46,10 @@ CLUSTER_FILE_SYSTEMS = Contents("guests/cluster-file-systems", "dlm gfs2 ocfs2 o
                                 """rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*
                                 systemctl disable logd lvm2-monitor fstrim.timer o2cb ocfs2""",
                                 dependent_packages="dlm-controld")
+FILE_SHARES = Contents("guests/file-shares", "i6300esb nfsd nfsv3 nfsv4 cifs nls_utf8 cmac ccm gcm ctr ghash_generic sha512_generic autofs4",
+                       "nfs-kernel-server samba cifs-utils",
+                       """rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*
+                       systemctl disable nfs-server nfs-blkmap nfs-client.target rpcbind smbd nmbd samba-ad-dc fstrim.timer""")
 
 
 def need_guest_tools() -> None:
