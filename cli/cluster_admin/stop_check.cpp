@@ -39,9 +39,10 @@ bool is_alone(const supervisor::RingSummary& ring) { return ring.members.size() 
 }  // namespace
 
 bool stop_costs_quorum(const std::string& prefix, std::vector<std::string> nodes) {
+  auto report = supervisor::ask_ring(io::find_root(prefix), 5s);
   // The last check of a witness can be minutes old.
-  if (nodes.size() < 2) (void)witness_admin::run_check(io::find_root(prefix));
-  const auto report = supervisor::ask_ring(io::find_root(prefix), 5s);
+  if (report && nodes.size() < 2 && witness_admin::run_check(io::find_root(prefix)))
+    report = supervisor::ask_ring(io::find_root(prefix), 5s);
   if (!report) return false;
   const auto summary = supervisor::summarize(*report);
   if (!summary.quorate) return false;

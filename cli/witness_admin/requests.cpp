@@ -1,7 +1,7 @@
 // Both ends of the requests.
 #include "cli/witness_admin/requests.hpp"
 
-#include <random>
+#include <sodium.h>
 
 #include "cli/hostd/client/client.hpp"
 #include "cli/witness_admin/files.hpp"
@@ -40,10 +40,7 @@ Status check_answers(const Answers& answers) {
   return problems.empty() ? Status() : fail(join_messages(problems, "\n"));
 }
 
-std::string random_id() {
-  std::random_device source;
-  return fmt::format("{:08x}{:08x}", source(), source());
-}
+std::string random_id() { return fmt::format("{:08x}{:08x}", randombytes_random(), randombytes_random()); }
 
 void add_handlers(hostd::Handlers& handlers) {
   using Respond = hostd::Respond<NodeAnswer>;

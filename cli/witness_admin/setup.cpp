@@ -107,7 +107,11 @@ Result<std::vector<std::string>> add_witness(const io::Root& root, const Candida
   // The files that are being replaced must not be those of a witness that another command has added meanwhile.
   done = reload(root, cluster->file, cluster->file.text);
   if (done) done = install_files(root, nodes, store, [&] { return activate(*cluster, edited->text); });
-  if (!done) return pass(done.error());
+  if (!done) {
+    // The previous witness may have failed a check while its files were replaced.
+    (void)run_check(root);
+    return pass(done.error());
+  }
   if (!edited->removed.empty()) say("Removed options that conflict with a witness: {}", join(edited->removed, ", "));
   print_line(missing.empty() ? "The witness is ready." : "This node can use the witness.");
   for (const auto& node : missing) print_warning(msg::witness_command::offline_node_unchanged(node));

@@ -37,7 +37,7 @@ Status test_store(const io::Root& root, const hostd::Strings& nodes, NodeRequest
   auto passed = check_answers(created);
   if (passed) passed = check_answers(perform("compare"));
   if (passed && with_races) {
-    say("Both nodes see the same objects, and the store refuses to overwrite them. Testing races for 10 s...");
+    say("Both nodes see the same objects, and the store refuses to overwrite them. Testing races for about 10 s...");
     const auto raced = perform("race");
     for (const auto& [node, answer] : raced) store.races = std::max(store.races, answer.wins.size());
     passed = check_races(raced, store.races);

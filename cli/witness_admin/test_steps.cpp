@@ -1,6 +1,5 @@
 // One node's part of the tests of a store. It can reach only the objects in the folder `setup-test`.
 #include <algorithm>
-#include <thread>
 
 #include "cli/supervisor/preflight.hpp"
 #include "cli/witness_admin/store_test.hpp"
@@ -12,8 +11,9 @@
 namespace relevo::cli::witness_admin {
 namespace {
 
-constexpr Duration race_time = 10s, peer_timeout = 20s;
-constexpr std::size_t requests_per_race = 4, least_races = 5;
+/// A slow store gets extra time to reach `least_races`.
+constexpr Duration race_time = 10s, extra_time = 30s, peer_timeout = 20s;
+constexpr std::size_t requests_per_race = 4, least_races = 20;
 
 class TestSteps {
   using Verb = witness::Request::Kind;
@@ -42,6 +42,12 @@ class TestSteps {
   }
   [[nodiscard]] std::string marker(std::size_t node, std::size_t race) const {
     return name(fmt::format("marker-{}", node), race);
+  }
+
+  void wait(Duration time) {
+    io::Timer timer(loop_);
+    timer.after(time, [this] { loop_.stop(); });
+    loop_.run();
   }
 
   /// Sends the requests at once, and waits for `answers_`. Fails if one of them has failed.
@@ -95,7 +101,7 @@ class TestSteps {
     for (const auto end = loop_.now() + peer_timeout; loop_.now() < end;) {
       if (auto done = perform({{0, Verb::read, marker(request_.peer_index, race)}}); !done) return pass(done.error());
       if (answers_[0].kind == Outcome::done && !answers_[0].body.empty()) return answers_[0].body == "go";
-      std::this_thread::sleep_for(1ms);
+      wait(1ms);
     }
     return fail(msg::witness_command::peer_left_races());
   }
@@ -119,10 +125,10 @@ class TestSteps {
     for (Status done;;) {
       const auto race = wins.size();
       const auto start = loop_.now();
-      const auto continues = meet(race, done && (start < end || race < least_races));
+      const auto continues = meet(race, done && start < (race < least_races ? end + extra_time : end));
       if (!done) return done;
       if (!continues.value_or(false)) return continues ? Status() : pass(continues.error());
-      std::this_thread::sleep_for(delay);
+      wait(delay);
       done = race_once(race, wins.emplace_back());
       const auto change = std::min<Duration>((loop_.now() - start - delay) / 16, 50ms);
       delay = std::max(Duration{}, wins.back() != 0 ? delay + change : delay - change);

@@ -86,14 +86,14 @@ class Pair:
 
     def check_no_credential_is_stored(self) -> None:
         """shell() fails if its output has a credential."""
-        self.shell("relevo report /tmp/report.tar.gz; tar xOf /tmp/report.tar.gz; relevo history; pcs config")
+        self.shell("relevo report /tmp/report; tar xOf /tmp/report.tar.bz2; relevo history; pcs config")
         for node in NODES:
             self.shell("find /var/log /var/lib/relevo* /run/relevo* -type f -exec cat {} + || true", node=node)
 
 
 @contextlib.contextmanager
-def pair_and_proxy(nodes: int = 2, systemd: bool = False, watchdog: int = 0) -> Iterator[tuple[Pair, FaultProxy]]:
-    with Lab(nodes, bare=True, systemd=systemd, watchdog=watchdog) as lab, Minio(lab_network(lab.name), tls=True) as store, FaultProxy(store) as proxy:
+def pair_and_proxy(nodes: int = 2, systemd: bool = False, watchdog: int = 0, tls: bool = True) -> Iterator[tuple[Pair, FaultProxy]]:
+    with Lab(nodes, bare=True, systemd=systemd, watchdog=watchdog) as lab, Minio(lab_network(lab.name), tls) as store, FaultProxy(store) as proxy:
         yield Pair(lab), proxy
 
 
@@ -185,12 +185,12 @@ def azure() -> None:
             pair.wait_for("holding")
             pair.shell(f"{add} {pair.write_key(store.credentials())}", "keeps its previous credentials")
             pair.shell("pcs quorum device remove", "two_node is set", "nodo2.example.com may still have")
-            pair.shell("relevo quorum status; relevo cluster start nodo2; crm_resource --wait", "Quorate")
+            pair.shell("relevo quorum status; relevo cluster start nodo2; crm_resource --wait", "Quorate ")
             wait_until("nodo2 adopts the removal", lambda: "two_node" in pair.shell(f"cat {CONFIG}", node="nodo2"))
 
 
 def stops() -> None:
-    with pair_and_proxy() as (pair, proxy):
+    with pair_and_proxy(tls=False) as (pair, proxy):
         pair.shell(f"{ADD} {pair.s3(proxy.store, proxy.url)}", "is ready")
         with pair.undisturbed():
             for command in ("stop", "stop nodo2", "renew", "node remove nodo2"):
@@ -208,8 +208,12 @@ def stops() -> None:
         pair.wait_for("ready")
         with proxy.faulty(Faults(down=True)):
             pair.shell("relevo cluster stop --all")
-        pair.shell("relevo cluster start --wait; relevo quorum status", "Waiting for the vote", "Quorate")
+        pair.shell("relevo cluster start --wait; relevo quorum status", "Waiting for the vote", "Quorate ")
         pair.lab.wait_owner("nodo1")
+        pair.shell("relevo cluster start nodo2")
+        pair.wait_for("ready")
+        with ThreadPoolExecutor() as threads:  # as a playbook stops a cluster
+            list(threads.map(lambda node: pair.shell("relevo cluster stop", node=node), NODES))
 
 
 def recovery() -> None:
@@ -240,7 +244,7 @@ def node_changes() -> None:
         pair.wait_for("ready")
         pair.shell("relevo cluster node add nodo3 addr=172.31.0.13 --start", "witness was removed")
         expect(pair.lab.votes("nodo3") == 3 and "witness" not in "".join(pair.settings()), "three nodes have no witness or credentials")
-        pair.shell(f"relevo cluster node remove nodo3; {add}; relevo cluster node remove nodo2; relevo quorum status", "witness was removed", "Quorate")
+        pair.shell(f"relevo cluster node remove nodo3; {add}; relevo cluster node remove nodo2; relevo quorum status", "witness was removed", "Quorate ")
 
 
 def fencing() -> None:
@@ -277,7 +281,7 @@ def fencing() -> None:
 
 def update() -> None:
     need_program("/lib/systemd/systemd", "systemd")
-    with pair_and_proxy(systemd=True) as (pair, proxy):
+    with pair_and_proxy(systemd=True, tls=False) as (pair, proxy):
         pair.shell(f"{ADD} {pair.s3(proxy.store, proxy.url)}", "is ready")
         line = "relevo cluster update --run true --reboot always"
         with proxy.faulty(Faults(down=True)):
