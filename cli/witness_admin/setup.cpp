@@ -63,7 +63,13 @@ Status reload(const io::Root& root, const session::ConfigFile& file, const std::
 /// Errors: timeout, if `text` may still be in force.
 Status activate(const RunningCluster& cluster, const std::string& text) {
   const auto& root = cluster.root;
-  if (auto reloaded = reload(root, cluster.file, text); !reloaded) return reloaded;
+  if (auto reloaded = reload(root, cluster.file, text); !reloaded) {
+    // After an upgrade, relevo-hostd is new, but the membership daemon stays old until it is renewed.
+    const auto& error = reloaded.error();
+    return cluster.config.quorum.device.configured
+               ? reloaded
+               : fail(error.kind, msg::witness_command::reload_failed(error.reason));
+  }
   if (!cluster.ring.missing.empty()) return {};
   const auto applied = session::read_config_file(root);
   // One failed request is no reason to revert a witness that has passed the tests.

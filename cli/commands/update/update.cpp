@@ -16,6 +16,7 @@
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/update.hpp"
+#include "common/message/codes/witness_command.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::update {
@@ -119,7 +120,8 @@ Status start(const Arguments& args, const Result<session::Session>& session, Rep
   if (newest_run(reports).is_open()) return fail(ErrorKind::exists, msg::update::already_open());
   const auto cluster = facts_of(session);
   if (!cluster.obstacle.empty()) return fail(msg::update::not_started(cluster.obstacle));
-  if (auto ready = witness_admin::check_ready({}); !ready) return fail(msg::update::not_started(ready.error().reason));
+  if (const auto witness = witness_admin::read_state({}); witness && !witness->obstacle().empty())
+    return fail(msg::update::not_started(msg::witness_command::not_ready(witness->obstacle())));
   if (auto answered = check_all_answered(reports); !answered) return answered;
   Run run{.coordinator = session->snapshot().local_node,
           .command = args.value("run"),
@@ -191,6 +193,8 @@ Status dispatch(const Arguments& args) {
       if (!report) print_warning(report.error().reason);
     return args.has("cancel") ? cancel(reports) : show_status(reports);
   }
+  // The forecast needs the result of this check.
+  (void)witness_admin::run_check({});
   const auto session = session::Session::open({});
   if (!session) return pass(session.error());
   return args.has("resume") ? resume(args, session->snapshot().local_node, reports) : start(args, session, reports);

@@ -268,9 +268,10 @@ def fencing() -> None:
         pair.shell(setup, "Fencing is enabled")
         for command in (f"{WITNESS} remove", "pcs quorum device remove"):
             pair.refuses(command, "needs a third vote")
-        pair.shell("relevo stonith sbd disable; relevo fencing setup --watchdog --yes", "Fencing is enabled")
+        pair.shell("relevo stonith sbd disable --force; relevo fencing setup --watchdog --yes", "Fencing is enabled")
         with pair.undisturbed():
             pair.shell(f"{ADD} {pair.s3(store, proxy.url)}; relevo cluster renew --all", "is ready")
+            pair.wait_for("ready")
             with proxy.faulty(Faults(down=True)):
                 pair.refuses("relevo fencing test nodo2 --yes", "could not claim")
         expect(lab.resets() == {"nodo1": 0, "nodo2": 1}, "only the test has reset a node")
@@ -301,7 +302,7 @@ def mixed() -> None:
         with pair.undisturbed():
             pair.refuses(add, "nodo2", "Upgrade it")
             pair.shell(f"umount --lazy {BIN}; {restart}", node="nodo2")
-            pair.refuses(add, "nodo2")
+            pair.refuses(add, "relevo cluster renew")
             pair.shell("relevo cluster renew", node="nodo2")
             pair.shell(add, "is ready")
 
