@@ -44,7 +44,8 @@ void Claimant::on_situation(const Situation& next, std::uint64_t cycle, Local& l
   // if it has seen the current hold, which began before the current cycle.
   if (before.has_peer) {
     const auto& peer = local.peer;
-    const bool yields = peer && (peer->is_leaving || (local.holds && peer->is_stale && peer->progress.cycle == cycle));
+    const bool yields = peer && ((peer->is_leaving && peer->active_resources == 0) ||
+                                 (local.holds && peer->is_stale && peer->progress.cycle == cycle));
     peer_doubts_ = yields ? std::nullopt : std::optional(now);
   }
   if (!before.has_peer && !next.has_peer) return;
@@ -60,7 +61,7 @@ void Claimant::on_situation(const Situation& next, std::uint64_t cycle, Local& l
 void Claimant::on_pause(Duration length, const Local& local, Instant now) {
   if (length < shortest_doubt + local.settings.detection_skew) return;
   if (length > repair_interval + local.settings.detection_skew) reading_since_.reset();
-  paused_from_ = now - length;
+  if (now - length >= paused_until_) paused_from_ = now - length;
   paused_until_ = now + 2s + local.settings.detection_skew;
 }
 
@@ -173,6 +174,7 @@ void Claimant::run_unblock(Local& local, Instant now) {
   }
   if (!nonce_) nonce_ = local.rng.next();
   if (!unblock_ && now >= next_pass_) unblock_.emplace(local.settings.self, local.saved, *nonce_);
+  if (unblock_) local.attempted_unblock = std::max(local.attempted_unblock, unblock_->number());
   if (unblock_ && !call_.is_open()) call_.send(unblock_->request(), local, now);
 }
 
@@ -208,7 +210,8 @@ void Claimant::win(Local& local, Instant now) {
   local.holds = true;
   if (!local.peer_silent_since) local.peer_silent_since = now;
   local.out.notes.push_back({Level::notice, msg::witness::won(saved.chain.back().at.number)});
-  cancel(now + repair_interval);
+  // The first check follows at once, because a prompt claim may not have read the unblocks.
+  cancel(now);
   nonce_.reset();
   reading_since_.reset();
   forced_until_ = {};

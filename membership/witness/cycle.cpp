@@ -164,13 +164,14 @@ void Cycle::on_result(const Answer& answer, Local& local, Instant now) {
 }
 
 void Cycle::on_unblock_result(const Answer& answer, Local& local, Instant now) {
-  const auto known = std::max(own_.unblocks, local.peer->progress.unblocks);
+  const auto known = std::max({own_.unblocks, local.peer->progress.unblocks, local.attempted_unblock});
   const Position position{local.saved.device_id, own_.found_unblocks + 1};
   // This is usually the first request, so it includes the time for a new connection.
   read_time_ = now - call_.last_sent();
   if (answer.kind == Answer::Kind::missing) {
     if (position.number > known) return survey(local, now);
     // A rollback has left a gap. A node with a new disk would put its unblock there, and the peer would not see it.
+    // The position of an abandoned unblock is filled too, or its record could later stop the peer.
     return send(Step::create_unblock, create_request({position, Record::Kind::open}), local, now);
   }
   // A crash can leave an unreadable file on a share, but a proxy may give the same page for every name.

@@ -38,6 +38,7 @@ struct Local {
   std::optional<Saved> durable{};  ///< what the disk has, if no write is in progress
   bool holds = false;
   bool knows_unblocks = false;  ///< a cycle has ended, and this node has not been alone beyond its deadline since
+  std::uint64_t attempted_unblock = 0;  ///< a delayed request may still create the forced record with this number
   /// Since this time, the peer cannot have held the vote. It is always set while this node holds it.
   std::optional<Instant> peer_silent_since{};
   Situation situation{};

@@ -23,6 +23,8 @@ class Unblock {
   [[nodiscard]] Request request() const;
   /// Returns nothing if there is another request.
   [[nodiscard]] std::optional<Outcome> on_answer(const Answer& answer);
+  /// Returns the number that the forced record has, or may yet get.
+  [[nodiscard]] std::uint64_t number() const { return forced_.at.number; }
   /// Replaces the log of a node that has won.
   void apply(Saved& saved) const;
 

@@ -58,9 +58,10 @@ void Controller::Impl::send_hello(Turn& turn) {
   hello.instance = instance;
   hello.lineage = lineage_to_announce(replica);
   // A node that was unblocked must win the sync, although the peer's last ring can have the higher number.
+  // If both were unblocked in turn, only the later one can hold the vote.
   if (const auto& witness = replica.quorum().witness;
       witness && witness->was_unblocked && disk_health.is_proven(node_view()))
-    hello.lineage = std::max(hello.lineage, replica.ring().ring.seq);
+    hello.lineage = std::max(hello.lineage, replica.ring().ring.seq + (witness->holder == membership.me().node ? 1 : 0));
   hello.version = replica.ranked_version();
   hello.shutting_down = shutdown.has_begun();
   hello.history = local.entries();

@@ -51,8 +51,9 @@ void StoreClient::send(const Store& store, const Request& request) {
 
 void StoreClient::connect() {
   io::Fd socket(::socket(AF_UNIX, socket_type | SOCK_NONBLOCK, 0));
-  const auto address = io::unix_path(root_.run_dir() + "/witness.sock");
-  if (!address || ::connect(socket.get(), address->get(), sizeof address->address) != 0) {
+  const auto address = io::unix_path(socket_path());
+  has_own_process_ = !address || ::connect(socket.get(), address->get(), sizeof address->address) != 0;
+  if (has_own_process_) {
     std::array<int, 2> ends{};
     if (::socketpair(AF_UNIX, socket_type, 0, ends.data()) != 0)
       return disconnect(msg::witness_store::process_failed(io::errno_text(errno)));
@@ -92,6 +93,9 @@ void StoreClient::receive() {
   packet.resize(size < 0 ? 0 : static_cast<std::size_t>(size));
   if (const auto answer = decode_answer(packet)) {
     last_answer_ = loop_.now();
+    // That process shares the client's sandbox, which may be the cause.
+    if (has_own_process_ && answer->kind == Answer::Kind::failed && ::access(socket_path().c_str(), F_OK) == 0)
+      disconnect(answer->error);
     finish(answer->id, *answer);
   }
 }

@@ -28,6 +28,7 @@ class StoreClient {
     Bytes unsent;
     io::Timer timer;
   };
+  [[nodiscard]] std::string socket_path() const { return root_.run_dir() + "/witness.sock"; }
   void connect();
   void flush();
   void receive();
@@ -41,6 +42,7 @@ class StoreClient {
   std::map<std::uint64_t, Pending> pending_;
   std::uint64_t last_number_ = 0;
   Instant last_answer_{};
+  bool has_own_process_ = false;  ///< the socket of systemd was not available
   io::Timer retry_;
   io::Worker starter_;  ///< starting a program reads the disk
 };

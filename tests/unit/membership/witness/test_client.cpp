@@ -234,6 +234,27 @@ TEST_CASE_METHOD(Pair, "An unblock does not take the error page of a proxy for a
   CHECK(requests < 60);
 }
 
+TEST_CASE_METHOD(Pair, "The delayed request of an abandoned unblock does not stop the peer") {
+  power_off(a);
+  start(b);
+  Request delayed;
+  b.alter = [&](const Request& request, Answer& answer) {
+    if (request.body.find("forced") == std::string::npos) return;
+    objects.erase((delayed = request).name);
+    answer.id = 0;
+  };
+  run(1s);
+  REQUIRE(b.client->unblock(now));
+  run(1s);
+  start(a);
+  join();
+  run(2s);
+  CHECK(execute(delayed, b).kind == Answer::Kind::exists);
+  power_off(b);
+  run(1min);
+  CHECK(a.has_vote());
+}
+
 TEST_CASE_METHOD(Pair, "A node on lowered expected votes claims before its peer can") {
   a.reaches_store = false;
   power_off(b);
