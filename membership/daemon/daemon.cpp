@@ -130,6 +130,7 @@ std::optional<Error> Daemon::step(const stack::Input& input) {
     failed_ = true;
     loop_.stop();
   }
+  if (output.closed_witness) witness_.close(output.closed_witness->first, output.closed_witness->second);
   for (auto& packet : output.watchdog_packets) watchdog_packets_.push_back(std::move(packet));
   // A node is lost just when a ring number is written, and a slow disk must not hide that it is still running.
   for (const auto& sign : output.signs) sessions_->deliver(sign, now);

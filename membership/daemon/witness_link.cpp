@@ -11,6 +11,7 @@
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/witness.hpp"
+#include "common/witness/credentials.hpp"
 
 namespace relevo::membership {
 namespace {
@@ -22,6 +23,7 @@ constexpr Duration lifetime_after_request = 90s, lifetime_after_stop = 10s;
 
 WitnessLink::WitnessLink(io::Loop& loop, const io::Root& root, std::function<void(const stack::Input&)> step)
     : loop_(loop),
+      run_directory_(root.run_dir()),
       state_path_(root.state_dir() + "/witness"),
       hold_path_(root.run_dir() + "/witness-vote"),
       step_(std::move(step)),
@@ -50,6 +52,15 @@ Status WitnessLink::perform(const witness::Output& output, const std::optional<c
   for (const auto& request : output.requests)
     if (store) client_.send({*store}, request);
   return {};
+}
+
+void WitnessLink::close(const config::WitnessConfig& store, const witness::Request& request) {
+  // During a move, the files already belong to the new store. cli/witness_admin/files.cpp keeps the previous ones.
+  const auto previous = [this](const char* name) {
+    const auto text = io::read_file(fmt::format("{}/{}.previous", run_directory_, name));
+    return text ? std::optional(*text) : std::nullopt;
+  };
+  client_.send({store, previous(witness::credentials_file), previous(witness::ca_file)}, request);
 }
 
 void WitnessLink::on_stop() {

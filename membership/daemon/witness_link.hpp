@@ -22,6 +22,8 @@ class WitnessLink {
   [[nodiscard]] stack::WitnessFiles load();
   /// Errors: a hold that has ended cannot be deleted, so the peer must not learn of its end.
   Status perform(const witness::Output& output, const std::optional<config::WitnessConfig>& store);
+  /// Sends the last request to a store that is no longer the witness.
+  void close(const config::WitnessConfig& store, const witness::Request& request);
   /// Lets the hold expire, unless the daemon is started again at once.
   void on_stop();
 
@@ -30,7 +32,7 @@ class WitnessLink {
   void save(const witness::Saved& saved);
 
   io::Loop& loop_;
-  std::string state_path_, hold_path_;
+  std::string run_directory_, state_path_, hold_path_;
   std::function<void(const stack::Input&)> step_;
   std::optional<witness::Hold> hold_;
   witness::StoreClient client_;

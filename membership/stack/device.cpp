@@ -24,9 +24,12 @@ void Stack::Impl::configure_device(const config::ClusterConfig& config) {
   }
   configured_votes = quorum::options_from(config).votes;
   configured_version = config.totem.config_version;
-  // Quorum forgets the vote of a device that is replaced.
-  if (quorum::device_id(device) != quorum::device_id(config.quorum.device) && (witness || config.quorum.device.witness))
-    vote_told = false;
+  if (quorum::device_id(device) != quorum::device_id(config.quorum.device)) {
+    // Quorum forgets the vote of a device that is replaced.
+    if (witness || config.quorum.device.witness) vote_told = false;
+    if (const auto last = witness ? witness->closing_request() : std::nullopt)
+      out.closed_witness = {*device.witness, *last};
+  }
   device = config.quorum.device;
   if (!arbiter || (device.configured && !device.witness)) return;
   arbiter.reset();

@@ -192,6 +192,8 @@ struct Output {
   std::vector<links::SilentPath> silent_paths{};
   /// The files and requests of the witness. They come before all else, and do not wait for the disk.
   witness::Output witness{};
+  /// The last request for a witness that was removed or replaced. Its answer is not needed.
+  std::optional<std::pair<config::WitnessConfig, witness::Request>> closed_witness{};
 };
 
 // ---- status -------------------------------------------------------------------------------------------------

@@ -76,11 +76,11 @@ void Claimant::cancel(Instant now) {
   next_pass_ = now;
 }
 
-/// A claim would keep the peer from starting alone, so a node that is shutting down makes none. The exception is the
-/// slower of two nodes that shut down together, whose watchdog would otherwise reset it during its stops.
+/// A claim would keep the peer from starting alone, so a node that is shutting down makes none. The exception is a
+/// node whose watchdog could otherwise reset it during its stops.
 bool Claimant::wants_vote_alone(const Local& local) const {
   const auto& manager = local.manager;
-  return !manager.is_leaving || (manager.has_fencing && manager.active_resources > 0 && last_peer_.is_leaving);
+  return !manager.is_leaving || (manager.has_fencing && manager.active_resources > 0);
 }
 
 bool Claimant::is_in_doubt(const Local& local, Instant now) const {
@@ -92,6 +92,7 @@ bool Claimant::is_in_doubt(const Local& local, Instant now) const {
 Instant Claimant::claims_at(const Local& local) const {
   const auto lost = lost_peer_.value_or(Instant{});
   if (last_peer_.is_leaving || last_peer_.is_stale) return lost;
+  if (local.manager.is_leaving && !local.situation.detects_late) return lost + 2 * head_start;
   const auto& settings = local.settings;
   const bool goes_first =
       std::tie(local.manager.active_resources, settings.peer) > std::tie(last_peer_.active_resources, settings.self);

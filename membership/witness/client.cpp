@@ -70,6 +70,12 @@ Status Client::unblock(Instant now) {
   return {};
 }
 
+/// A claim without an author counts as the peer's claim on both nodes.
+std::optional<Request> Client::closing_request() const {
+  const auto stored = local_.saved.stored();
+  return stored ? std::optional(create_request({stored->at.next(), Record::Kind::claim})) : std::nullopt;
+}
+
 Output Client::step(const Situation& situation, Instant now) {
   now_ = now;
   local_.manager = report_;

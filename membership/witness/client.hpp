@@ -42,6 +42,9 @@ class Client final : public quorum::Device {
   void check(Instant now);
   /// Claims the vote although the peer may have newer changes. Errors: the node is not alone, or holds the vote.
   [[nodiscard]] Status unblock(Instant now);
+  /// Returns a request that ends the log of a witness that is being removed. A node that is later reverted to a
+  /// snapshot still uses that witness, and must not win there.
+  [[nodiscard]] std::optional<Request> closing_request() const;
   /// Acts on the events, the membership and the time.
   [[nodiscard]] Output step(const Situation& situation, Instant now);
 

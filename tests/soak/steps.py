@@ -77,7 +77,6 @@ STEPS = [
     Step("watchdog.load", f"{SYSTEM}/watchdog/self_fencing.py --only load"),
     Step("watchdog.short_disturbances", f"{SYSTEM}/watchdog/self_fencing.py --only short_disturbances --runs 20"),
     Step("watchdog.timeout_and_stop", f"{SYSTEM}/watchdog/self_fencing.py --only longer_timeout clean_stop"),
-    *(Step(f"guest.witness_{share}", f"python3 tests/guests/witness_share.py {share} --runs 20 --outage 600", limit_minutes=150) for share in ("nfs", "smb")),
     *(Step(f"witness.{case}", f"{SYSTEM}/witness_failover/failover.py {case} --runs 20 --outage 600") for case in WITNESS_CASES),
     Step("watchdog.earlier_release", f"{SYSTEM}/watchdog/earlier_release.py"),
     Step("watchdog.sbd_migration", f"{SYSTEM}/sbd/migration.py"),
@@ -108,6 +107,7 @@ STEPS = [
     Step("guest.trial", "python3 tests/guests/trial_isolation.py"),
     Step("guest.cluster_update", "python3 tests/guests/cluster_update.py"),
     Step("guest.live_migration", "python3 tests/guests/live_migration.py"),
+    *(Step(f"guest.witness_{share}", f"python3 tests/guests/witness_share.py {share} --runs 20 --outage 600", limit_minutes=150) for share in ("nfs", "smb")),
     Step("guest.watchdog", "tests/system/keepalived/debian_watchdog.sh {build}", needs=GUEST_TOOLS),
     Step("guest.load_balancing", "tests/system/keepalived/debian_kernel.sh {build} tests/system/keepalived/balancing.py", needs=GUEST_TOOLS),
 

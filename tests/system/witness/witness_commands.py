@@ -159,6 +159,7 @@ def changes() -> None:
         expect(pair.witness_id() == first and pair.files("nodo1") == pair.files("nodo2"), "the repair keeps the ID")
         pair.shell(f"{ADD} {pair.s3(store)}", "is ready")
         expect(pair.witness_id() != first, "another location gets a new ID")
+        expect(any(b" claim 0 " in record for record in store.snapshot().values()), "the log of the previous witness is closed")
         pair.refuses(f"{ADD} --ca-file /dev/null", "certificate")
         with SetupOnlyProxy(store) as failing:
             pair.refuses(f"{ADD} {pair.s3(store, failing.url)}", "previous configuration was restored")

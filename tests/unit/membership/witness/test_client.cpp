@@ -255,6 +255,24 @@ TEST_CASE_METHOD(Pair, "The delayed request of an abandoned unblock does not sto
   CHECK(a.has_vote());
 }
 
+TEST_CASE_METHOD(Pair, "A node that is still stopping its resources claims only if its peer does not") {
+  a.manager.is_leaving = true;
+  a.manager.active_resources = 1;
+  run(100ms);
+  const bool has_failed = GENERATE(true, false);
+  has_failed ? power_off(b) : split();
+  run(1200ms);
+  CHECK((has_failed ? a : b).has_vote());
+}
+
+TEST_CASE_METHOD(Pair, "No node wins in the log of a witness that was removed") {
+  execute(a.client->closing_request().value(), a);
+  split();
+  run(1min);
+  CHECK(a.state() == "stale");
+  CHECK(b.state() == "stale");
+}
+
 TEST_CASE_METHOD(Pair, "A node on lowered expected votes claims before its peer can") {
   a.reaches_store = false;
   power_off(b);
