@@ -21,7 +21,7 @@ CORPUS = "../shared/corpus"
 GUEST_TOOLS = ("qemu-system-x86_64", "/usr/lib/qemu/virtiofsd", "busybox", "cpio")
 FUZZ_TARGETS = sorted(path.name for path in (SOURCE / "tests/fuzz/corpus").iterdir())
 WATCHDOG_CHECKS = ("stalled_feed", "arbiter", "one_disk", "three_disks")
-WITNESS_CASES = ("watchdog", "unfenced", "disturbances", "stale_node", "store_process", "no_late_claim", "stop_all", "faulty_store", "lost_claim")
+WITNESS_CASES = ("watchdog", "unfenced", "disturbances", "stale_node", "store_process", "no_late_claim", "standby", "stop_all", "faulty_store", "lost_claim")
 
 
 def parts(name: str, count: int, command: str) -> list[Step]:

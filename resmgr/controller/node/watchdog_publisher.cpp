@@ -13,6 +13,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/configuration_only.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/controller/node/standby.hpp"
 #include "resmgr/model/text_validation.hpp"
 #include "resmgr/model/watchdog_wait.hpp"
 
@@ -42,13 +43,6 @@ const char* published_state(watchdog::Mode mode, bool is_overdue) {
       break;
   }
   return "";
-}
-
-bool has_configured_standby(const Replica& replica, NodeId node) {
-  const auto is_standby = [](const pugi::xml_node& pair) {
-    return xml::attribute_or(pair, "name") == "standby" && parse_bool(xml::attribute_or(pair, "value")).value_or(false);
-  };
-  return !xml::child(replica.cib().section("nodes"), "node", replica.uuid_of(node)).find_node(is_standby).empty();
 }
 
 /// Returns whether the resets were a fault of this node, and another node can take its place.

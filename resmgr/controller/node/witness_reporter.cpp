@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "resmgr/cib/notices.hpp"
+#include "resmgr/controller/node/standby.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 
 namespace relevo::controller {
@@ -35,9 +36,12 @@ void WitnessReporter::report(Conditions conditions, const Disks& disks, const No
   report_.is_in_sync = node.sync.is_synced() && replica.seniority().size() == 2 && have_working_disks(replica);
   report_.needs_vote = needs_vote(conditions, node, turn.now);
   // Each new count is a message in the ring, which must not slow down the start of many resources.
-  if (turn.now >= next_count_ || turn.out.exit) {
+  if (turn.now >= next_count_ || turn.out.exit || !sent_ || sent_->is_leaving != report_.is_leaving) {
     report_.active_resources = count_active_resources(node.local);
     next_count_ = turn.now + std::chrono::milliseconds(std::min(report_.active_resources / 8 * 8, 500U));
+    // The count decides who claims first. A node in standby would run nothing, so it ranks below an idle one.
+    if (!report_.is_leaving)
+      report_.active_resources = has_configured_standby(replica, node.id()) ? 0 : report_.active_resources + 1;
   }
   confirm_sync(disks, node);
   if (sent_ != report_) turn.out.witness_report = sent_ = report_;
@@ -60,8 +64,7 @@ bool WitnessReporter::needs_vote(Conditions conditions, const NodeView& node, In
   const bool is_alone = can_store && replica.seniority().size() == 1;
   alone_since_ = is_alone ? std::optional(alone_since_.value_or(now)) : std::nullopt;
   if (!is_alone) return can_store && !have_working_disks(replica);
-  return now >= *alone_since_ + restart_time &&
-         (conditions.has_changes || (!replica.may_act() && !report_.is_leaving));
+  return now >= *alone_since_ + restart_time && (conditions.has_changes || (!replica.may_act() && !report_.is_leaving));
 }
 
 void WitnessReporter::publish(const NodeView& node, OwnAttributes& own_attributes) {

@@ -170,6 +170,17 @@ def stopped_manager(_options: Options) -> None:
         expect("kept" in cluster.relevo(peer, f"{CHANGE} --query"), "the peer has received the change")
 
 
+def standby(_options: Options) -> None:
+    """Neither node has a resource, so the lower ID would otherwise win."""
+    with witness_cluster(watchdog=False) as cluster:
+        cluster.pcs("property", "set", "stop-all-resources=true")
+        cluster.pcs("node", "standby", "nodo1.example.com", "--wait")
+        cluster.isolate("nodo1")
+        cluster.witness.wait_for_state("nodo1", "stale")
+        expect(cluster.witness.holders() == ["nodo2"], "the node that is not in standby wins")
+        cluster.relevo("nodo2", "property set stop-all-resources=false")
+
+
 def stop_all(_options: Options) -> None:
     """Neither node claims, whether it stops first or last."""
     with witness_cluster() as cluster:
@@ -215,7 +226,7 @@ def lost_claim(_options: Options) -> None:
 
 
 CASES = {case.__name__: case for case in (watchdog, unfenced, disturbances, holder_daemons, store_process, stale_node, unblock,
-                                          no_late_claim, stopped_manager, stop_all, faulty_store, lost_claim)}
+                                          no_late_claim, stopped_manager, standby, stop_all, faulty_store, lost_claim)}
 
 
 def test() -> None:
