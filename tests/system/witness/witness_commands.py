@@ -283,7 +283,7 @@ def fencing() -> None:
 
 def update() -> None:
     need_program("/lib/systemd/systemd", "systemd")
-    with pair_and_proxy(systemd=True, tls=False) as (pair, proxy):
+    with pair_and_proxy(systemd=True, watchdog=1, tls=False) as (pair, proxy):  # Only such a lab boots a node again.
         pair.shell(f"{ADD} {pair.s3(proxy.store, proxy.url)}", "is ready")
         line = "relevo cluster update --run true --reboot always"
         with proxy.faulty(Faults(down=True)):
