@@ -14,9 +14,9 @@ constexpr std::uint64_t kept_records = 288;
 /// A node waits this long for its peer, for the CIB or for its disk, and then tests the store again.
 constexpr Duration longest_wait = 45s;
 constexpr std::uint64_t most_unreadable = 4;
-/// A store that is not atomic fails only some races.
+/// A store that is not atomic fails only some races. A rollback during a race looks the same, so the suspension ends.
 constexpr std::uint64_t races_after_failure = 12;
-constexpr Duration slow_store_interval = 30s;
+constexpr Duration suspect_interval = 20s;  ///< while the store is slow, or claims are suspended
 
 /// Returns nothing if the nodes have no record, or if their records cannot be in the same log.
 std::optional<Record> newest_of(const std::optional<Record>& a, const std::optional<Record>& b) {
@@ -62,9 +62,9 @@ void Cycle::send(Step step, const Request& request, Local& local, Instant now) {
 void Cycle::enter(Phase phase, const Local& local, Instant now) {
   own_.phase = phase;
   const auto interval = local.settings.check_interval;
-  const bool is_slow = local.claim_time > local.deadline() / 2;
+  const bool is_suspect = local.saved.is_suspended || local.claim_time > local.deadline() / 2;
   restart_at_ = now + (phase != Phase::done ? longest_wait
-                       : is_slow            ? std::min(interval, slow_store_interval)
+                       : is_suspect         ? std::min(interval, suspect_interval)
                                             : interval);
 }
 

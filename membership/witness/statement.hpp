@@ -43,8 +43,8 @@ struct Statement {
   bool is_ready = false;  ///< it could claim, and its last cycle has succeeded
   bool is_leaving = false;
   bool is_in_sync = false;
-  std::uint32_t active_resources = 0;
-  std::string trouble{};  ///< in English
+  std::uint32_t active_resources = 0;  ///< unless the node is leaving: one more than that, or 0 in standby
+  std::string trouble{};               ///< in English
   bool operator==(const Statement&) const = default;
 };
 

@@ -294,9 +294,9 @@ TEST_CASE_METHOD(Pair, "A race that both nodes have won suspends claims for more
   a.client->check(now);
   run(200ms);
   a.alter = b.alter = unchanged;
-  run(30min);
+  run(3min);
   CHECK(b.state() == "suspended");
-  run(31min);
+  run(1min);
   CHECK(b.state() == "ready");
 }
 
