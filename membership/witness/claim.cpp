@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/message/codes/witness.hpp"
+#include "membership/witness/unblocks.hpp"
 
 namespace relevo::witness {
 
@@ -68,7 +69,8 @@ std::optional<Claim::Outcome> Claim::on_unblock(const Answer& answer) {
   }
   const auto record = record_in(answer, std::exchange(unblock_, unblock_.next()));
   if (!record) return Outcome::damaged;
-  return record->author == self_ ? std::nullopt : std::optional(Outcome::stale);
+  return record->author == self_ || record == abandoned_unblock(record->at) ? std::nullopt
+                                                                            : std::optional(Outcome::stale);
 }
 
 std::optional<Claim::Outcome> Claim::on_free_position() {

@@ -80,7 +80,9 @@ void Claimant::cancel(Instant now) {
 /// node whose watchdog could otherwise reset it during its stops.
 bool Claimant::wants_vote_alone(const Local& local) const {
   const auto& manager = local.manager;
-  return !manager.is_leaving || (manager.has_fencing && manager.active_resources > 0);
+  // After a late detection, there is no time to let a running peer claim first.
+  const bool can_yield = last_peer_.is_leaving || !local.situation.detects_late;
+  return !manager.is_leaving || (manager.has_fencing && manager.active_resources > 0 && can_yield);
 }
 
 bool Claimant::is_in_doubt(const Local& local, Instant now) const {
@@ -92,7 +94,7 @@ bool Claimant::is_in_doubt(const Local& local, Instant now) const {
 Instant Claimant::claims_at(const Local& local) const {
   const auto lost = lost_peer_.value_or(Instant{});
   if (last_peer_.is_leaving || last_peer_.is_stale) return lost;
-  if (local.manager.is_leaving && !local.situation.detects_late) return lost + 2 * head_start;
+  if (local.manager.is_leaving) return lost + std::min(2 * head_start, local.deadline() * 3 / 4);
   const auto& settings = local.settings;
   const bool goes_first =
       std::tie(local.manager.active_resources, settings.peer) > std::tie(last_peer_.active_resources, settings.self);

@@ -85,6 +85,10 @@ Output Client::step(const Situation& situation, Instant now) {
   follow_ring(situation);
   follow_peer();
   run();
+  // The changes of such a node must win the next sync, even if the store has never taken its unblock.
+  auto& was_forced = local_.saved.had_forced_quorum;
+  const bool is_in_sync = local_.manager.is_in_sync && local_.peer && local_.peer->is_in_sync;
+  was_forced = (was_forced || situation.has_forced_quorum) && !local_.holds && !is_in_sync;
   RELEVO_ASSERT(!local_.holds || (!local_.saved.is_stale && local_.saved.chain.back().author == local_.settings.self),
                 "witness rule 3: a stale node holds the vote");
   RELEVO_ASSERT(!cycle_ || cycle_->progress().phase < Phase::released || !(local_.holds || claimant_.is_claiming()),
@@ -206,7 +210,8 @@ WitnessView Client::view() const {
   if (local_.peer && local_.peer->holds) view.holder = local_.settings.peer;
   if (local_.holds) view.holder = local_.settings.self;
   const auto& chain = local_.saved.chain;
-  view.was_unblocked = !local_.saved.is_stale && !chain.empty() && chain.front().kind == Record::Kind::forced;
+  view.was_unblocked = local_.saved.had_forced_quorum ||
+                       (!local_.saved.is_stale && !chain.empty() && chain.front().kind == Record::Kind::forced);
   return view;
 }
 

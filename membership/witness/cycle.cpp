@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/message/codes/witness.hpp"
+#include "membership/witness/unblocks.hpp"
 
 namespace relevo::witness {
 namespace {
@@ -13,7 +14,6 @@ namespace {
 constexpr std::uint64_t kept_records = 288;
 /// A node waits this long for its peer, for the CIB or for its disk, and then tests the store again.
 constexpr Duration longest_wait = 45s;
-constexpr std::uint64_t most_unreadable = 4;
 /// A store that is not atomic fails only some races. A rollback during a race looks the same, so the suspension ends.
 constexpr std::uint64_t races_after_failure = 12;
 constexpr Duration suspect_interval = 20s;  ///< while the store is slow, or claims are suspended
@@ -164,17 +164,17 @@ void Cycle::on_result(const Answer& answer, Local& local, Instant now) {
 }
 
 void Cycle::on_unblock_result(const Answer& answer, Local& local, Instant now) {
-  const auto known = std::max({own_.unblocks, local.peer->progress.unblocks, local.attempted_unblock});
+  const auto known = std::max(own_.unblocks, local.peer->progress.unblocks);
   const Position position{local.saved.device_id, own_.found_unblocks + 1};
   // This is usually the first request, so it includes the time for a new connection.
   read_time_ = now - call_.last_sent();
   if (answer.kind == Answer::Kind::missing) {
-    if (position.number > known) return survey(local, now);
+    if (position.number > std::max(known, local.attempted_unblock)) return survey(local, now);
     // A rollback has left a gap. A node with a new disk would put its unblock there, and the peer would not see it.
     // The position of an abandoned unblock is filled too, or its record could later stop the peer.
-    return send(Step::create_unblock, create_request({position, Record::Kind::open}), local, now);
+    const auto filler = position.number > known ? abandoned_unblock(position) : Record{position, Record::Kind::open};
+    return send(Step::create_unblock, create_request(filler), local, now);
   }
-  // A crash can leave an unreadable file on a share, but a proxy may give the same page for every name.
   if (!record_in(answer, position) && position.number > known + most_unreadable)
     return fail(msg::witness::inconsistent(), local, now);
   ++own_.found_unblocks;

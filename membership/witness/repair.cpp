@@ -20,9 +20,9 @@ std::optional<Repair::Outcome> Repair::on_answer(const Answer& answer) {
   const auto expected = unchecked_.back();
   if (step_ == Step::read_unblock) {
     const auto forced = record_in(answer, unblock_);
-    if (forced && forced->author != self_) return Outcome::lost;
+    if (forced && forced->is_claim_against(self_)) return Outcome::lost;
     unblock_ = unblock_.next();
-    if (!forced) step_ = Step::read;
+    if (answer.kind == Answer::Kind::missing || (!forced && ++unreadable_ > most_unreadable)) step_ = Step::read;
   } else if (step_ == Step::create) {
     has_repaired_ = true;
     step_ = Step::read_result;

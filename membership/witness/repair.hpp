@@ -34,6 +34,7 @@ class Repair {
   std::vector<Record> unchecked_;
   NodeId self_;
   Position unblock_;
+  std::uint64_t unreadable_ = 0;  ///< in the log of unblocks
   Step step_ = Step::read_unblock;
   bool has_repaired_ = false;
 };

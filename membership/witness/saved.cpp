@@ -38,6 +38,7 @@ Bytes encode(const Saved& saved) {
   for (const auto number : {saved.oldest, saved.discarded.log, saved.discarded.number, saved.discarded_end,
                             saved.unblocks, saved.races_to_pass})
     out.u64(number);
+  out.boolean(saved.had_forced_quorum);
   return out.take();
 }
 
@@ -64,6 +65,7 @@ std::optional<Saved> decode_saved(BytesView bytes) {
   saved.discarded_end = in.u64();
   saved.unblocks = in.u64();
   saved.races_to_pass = in.u64();
+  saved.had_forced_quorum = in.boolean();
   return in.ok() ? std::optional(saved) : std::nullopt;
 }
 

@@ -12,6 +12,11 @@ namespace relevo::witness {
 /// finds it without any stored record.
 [[nodiscard]] inline Position next_unblock(const Saved& saved) { return {saved.device_id, saved.unblocks + 1}; }
 
+/// Returns the record that takes the position of an unblock that was abandoned. It stops no node.
+[[nodiscard]] inline Record abandoned_unblock(Position position) { return {position, Record::Kind::open, {}, 1}; }
+/// A crash can leave an unreadable file on a share, but a proxy may give the same page for every name.
+inline constexpr std::uint64_t most_unreadable = 4;
+
 /// The requests of an unblock: a forced record at the end of that log, and a claim that begins a new log.
 class Unblock {
  public:

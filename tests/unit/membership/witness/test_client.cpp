@@ -273,6 +273,36 @@ TEST_CASE_METHOD(Pair, "No node wins in the log of a witness that was removed") 
   CHECK(b.state() == "stale");
 }
 
+TEST_CASE_METHOD(Pair, "The peer's failed unblock ends neither a hold nor the right to claim") {
+  b.reaches_store = b.can_sync = false;
+  split();
+  run(5s);
+  REQUIRE(b.client->unblock(now));
+  run(20s);
+  b.reaches_store = true;
+  join();
+  run(20s);
+  CHECK(a.state() == "holding");
+  power_off(b);
+  power_off(a);
+  start(a);
+  run(31s);
+  CHECK(a.has_vote());
+}
+
+TEST_CASE_METHOD(Pair, "A node that ran on lowered expected votes without the store wins only the next sync") {
+  a.reaches_store = false;
+  power_off(b);
+  a.situation.has_forced_quorum = true;
+  run(1s);
+  start(a);
+  CHECK(a.client->view().was_unblocked);
+  start(b);
+  join();
+  run(1s);
+  CHECK_FALSE(a.client->view().was_unblocked);
+}
+
 TEST_CASE_METHOD(Pair, "A node on lowered expected votes claims before its peer can") {
   a.reaches_store = false;
   power_off(b);
