@@ -73,7 +73,9 @@ Status Client::unblock(Instant now) {
 /// A claim without an author counts as the peer's claim on both nodes.
 std::optional<Request> Client::closing_request() const {
   const auto stored = local_.saved.stored();
-  return stored ? std::optional(create_request({stored->at.next(), Record::Kind::claim})) : std::nullopt;
+  if (!stored) return std::nullopt;
+  const bool has_unadopted_record = cycle_ && cycle_->progress().phase == Phase::opened;
+  return create_request({has_unadopted_record ? stored->at.next().next() : stored->at.next(), Record::Kind::claim});
 }
 
 Output Client::step(const Situation& situation, Instant now) {

@@ -48,8 +48,9 @@ int create_object(int folder, const std::string& name, const std::string& body) 
   int error = write_new_file(folder, temporary, body);
   if (error == 0 && ::linkat(folder, temporary.c_str(), folder, name.c_str(), 0) != 0) {
     error = errno;
-    // Servers without hard links report that in different ways.
-    if (error != EEXIST) error = write_new_file(folder, name, body);
+    // Servers without hard links report that in different ways. After these errors, a partial record could remain.
+    if (std::ranges::count(std::array{EEXIST, ENOSPC, EDQUOT, EAGAIN, ESTALE}, error) == 0)
+      error = write_new_file(folder, name, body);
   }
   ::unlinkat(folder, temporary.c_str(), 0);
   if (error != 0) return error;
