@@ -8,7 +8,7 @@ using namespace relevo::stack;
 
 namespace {
 
-ClientEvent quorum(bool quorate, bool in_doubt = false) {
+ClientEvent quorum_event(bool quorate, bool in_doubt = false) {
   QuorumView view;
   view.quorate = quorate;
   view.in_doubt = in_doubt;
@@ -29,9 +29,9 @@ TEST_CASE("disk gate: that quorum is lost is told at once, and all in its place 
   DiskGate gate;
   CHECK_FALSE(gate.is_busy());
   gate.close();
-  CHECK(gate.keep(with(quorum(true))).events.empty());
-  CHECK(gate.keep(with(quorum(false, true))).events.empty());
-  CHECK(gate.keep(with(quorum(false))).events.size() == 1);
+  CHECK(gate.keep(with(quorum_event(true))).events.empty());
+  CHECK(gate.keep(with(quorum_event(false, true))).events.empty());
+  CHECK(gate.keep(with(quorum_event(false))).events.size() == 1);
   CHECK_FALSE(gate.next());
   gate.open();
   REQUIRE(gate.is_busy());
