@@ -59,7 +59,7 @@ TEST_CASE("disk gate: of what goes to the arbiter only pings pass", "[stack]") {
 TEST_CASE("disk gate: one that needs another number comes first again when that is written", "[stack]") {
   DiskGate gate;
   gate.close();
-  for (const bool quorate : {true, false}) (void)gate.keep(with(quorum(quorate)));
+  for (const bool quorate : {true, false}) (void)gate.keep(with(quorum_event(quorate)));
   gate.open();
   auto first = gate.next();
   REQUIRE(first);
