@@ -153,8 +153,8 @@ Result<QuorumView> decode_typed_quorum_view(BytesView in, const QuorumReason& ty
   for (std::size_t i = 0; i < n; ++i) v.votes.push_back(r.u32());
   v.reason = r.text();
   v.typed_reason = decode_message(typed.encoded, v.reason);
-  // Only a cluster with a witness sends these fields.
-  if (r.left() > 0 && r.u8() == 1) v.witness = WitnessView{NodeId{r.u32()}, r.u64(), verbatim(r.text()), r.boolean()};
+  // Only a cluster with a witness sends these fields. The tag tells them from those of a later release.
+  if (r.left() > 0 && r.u8() == 'W') v.witness = WitnessView{NodeId{r.u32()}, r.u64(), verbatim(r.text()), r.boolean()};
   return finished(r, std::move(v), "quorum view");
 }
 

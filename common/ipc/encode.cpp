@@ -105,7 +105,7 @@ Bytes encode(const QuorumView& v) {
   for (const auto votes : v.votes) w.u32(votes);
   w.text(v.reason);
   if (v.witness) {
-    w.u8(1);
+    w.u8('W');
     w.u32(v.witness->holder.value);
     w.u64(v.witness->sync_request);
     w.text(v.witness->trouble.text());
