@@ -64,7 +64,7 @@ std::vector<Option> with_witness_options(std::vector<Option> options) {
                   {"--key-file FILE", "Read the S3 access key from FILE, in the format of AWS's credentials file"},
                   {"--sas-file FILE", "Read the SAS token of an Azure witness from FILE"},
                   {"--ca-file FILE", "Verify the witness's TLS certificate with the CA certificates in FILE"},
-                  {"--late-claim yes|no", "Let a node that is alone claim the witness after 30 s (default: yes)"},
+                  {"--late-claim VALUE", "Let a lone node claim the witness after 30 s: yes (default) or no"},
                   root_option});
   return options;
 }
