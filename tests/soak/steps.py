@@ -145,7 +145,7 @@ SHORT_STEPS = [
     Step("chaos.short", f"{SYSTEM}/chaos/chaos.py --rounds 100"),
     Step("endurance.short", f"{SYSTEM}/endurance/endurance.py power-off 5 default"),
     Step("forecast.short", f"{SYSTEM}/forecast/compare.py --pairs 8 --seed 5"),
-    *unchanged("drill.gap", "fencing.pending_fences"),
+    *unchanged("drill.gap", "fencing.pending_fences", "witness.stale_node"),
     Step("watchdog.short", f"{SYSTEM}/watchdog/self_fencing.py --only faults --runs 1"),
     Step("watchdog_fast.short", f"{SYSTEM}/watchdog/self_fencing.py --only arbiter one_disk --runs 1 --fast"),
     *unchanged("services.pgsql", "services.web", "clients.live_commands", "live_differential", "upgrade.every_order"),
