@@ -71,6 +71,12 @@ void Story::tend() {
   const auto asker = *insiders().begin();
   if (world_.is_running(asker) && !world_.is_asleep(asker) && world_.status(asker).keys.state == "failed")
     world_.input(asker, stack::RotateKey{++keys_asked_, true, wall()});
+  // A restore of the store during a cycle looks like a lost race. Only further cycles end that suspension.
+  for (const auto node : everyone()) {
+    if (!options_.with_device || !world_.is_running(node) || world_.is_asleep(node)) continue;
+    if (const auto summary = world_.status(node).witness; summary && summary->state == "suspended")
+      world_.input(node, stack::CheckWitness{});
+  }
   world_.at(world_.now() + 500ms, [this] { tend(); });
 }
 
@@ -123,6 +129,8 @@ void Story::make_peace() {
     if (options_.with_device && !world_.is_asleep(node)) world_.input(node, stack::CheckWitness{});
   }
   if (auto* arbiter = world_.arbiter(); arbiter != nullptr) {
+    // Unlike TCP, a connection that outlasts a cut has lost frames, and the vote may depend on one of them.
+    if (options_.with_device) arbiter->crash();
     arbiter->mend();
     arbiter->fill_disk(false);
     arbiter->start();
