@@ -72,7 +72,7 @@ Status activate(const RunningCluster& cluster, const std::string& text) {
   }
   if (!cluster.ring.missing.empty()) return {};
   const auto applied = session::read_config_file(root);
-  // One failed request is no reason to revert a witness that has passed the tests.
+  // The check is repeated once, so that a transient error does not revert a witness that has passed the tests.
   auto ready = check_ready(root);
   if (!ready) ready = check_ready(root);
   if (ready && !read_state(root)) ready = fail(msg::sbd_command::cluster_not_running());

@@ -47,9 +47,9 @@ struct QuorumView {
   bool device_alive = false;          ///< this node talks with it
   bool device_vote = false;           ///< it votes for this partition, and its votes are counted in total_votes
   bool device_pending = false;        ///< not quorate, but would be with its vote, which has not come yet
-  /// Not quorate, but with the vote that this node had when its ring broke up it would be, and nobody else gets that vote
-  /// while this is true: what runs may run on, nothing new may start. With a witness, the peer may have won meanwhile,
-  /// but then the doubt does not end in quorum.
+  /// The partition has lost quorum and awaits the device's decision. Active resources keep running, and none starts.
+  /// An arbiter gives its vote to no other partition during this time. With a witness, the peer may already have won.
+  /// In that case, this node does not regain quorum alone.
   bool in_doubt = false;
   std::uint32_t device_votes = 0;     ///< what its vote weighs
   RingId ring;

@@ -1,4 +1,4 @@
-// What is the same for both kinds of quorum device: a member tells the ring of its vote, and quorum counts it.
+// Announces the vote of an arbiter or a witness to the members, and passes it to the quorum module.
 #include "membership/quorum/configured.hpp"
 #include "membership/quorum/tenure.hpp"
 #include "membership/stack/impl.hpp"
@@ -37,7 +37,7 @@ void Stack::Impl::configure_device(const config::ClusterConfig& config) {
   out.arbiter.emplace_back(arbiter::Disconnect{});
 }
 
-/// After each step: the client learns of a new ring, and the ring learns of the client's vote.
+/// Passes the membership to the client, and announces each change of its vote. It runs after each step.
 void Stack::Impl::drive_device(Instant now) {
   const auto* client = device_client();
   if (client == nullptr || phase != Phase::running) return;
@@ -61,7 +61,7 @@ void Stack::Impl::drive_device(Instant now) {
     payload.u64(ring_now.seq);
     payload.boolean(vote);
     payload.u64(client_id);
-    // The message is safe: when it comes back, all members know of a loss, and the arbiter may be told so.
+    // Safe delivery ensures that every member has received a withdrawal before this node confirms it to the arbiter.
     groups.control(payload.take(), groups::Guarantee::safe);
   } else if (arbiter && !vote && !quorum.device_said_yes_to(self)) {
     take(arbiter->vote_withdrawn(now));

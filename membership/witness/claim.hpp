@@ -1,4 +1,4 @@
-// One pass through the log that tries to win the vote, or only looks whether it could (rules 2 to 4).
+// Claims the vote in one pass through the log, or checks whether a claim is possible (rules 2 to 4).
 #pragma once
 
 #include <cstddef>

@@ -18,7 +18,7 @@ namespace {
 
 using namespace relevo;
 
-/// With more requests in progress, the process exits. That ends them, and the client starts a new one.
+/// The limit on concurrent requests. Above it, the process exits to end its hung threads, and the client restarts it.
 constexpr int most_threads = 64;
 
 void answer(const witness::Job& job, witness::Buckets& buckets) {
