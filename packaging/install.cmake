@@ -37,6 +37,7 @@ foreach(users relevo relevo-hostd relevo-arbiter)
 endforeach()
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/packaging/monitoring DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs/guide DESTINATION ${CMAKE_INSTALL_DOCDIR})
+install(FILES ${CMAKE_SOURCE_DIR}/docs/client-library.md DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/packaging/ansible ${CMAKE_SOURCE_DIR}/packaging/cloud-init DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
 
 # The manual pages and the completion scripts are the output of the programs, which may be for another processor.

@@ -83,7 +83,7 @@ def ask_third_host(servers, third):
 
 def compile_client(servers):
     """The guide's program, made and run where nobody sees a checkout."""
-    install, rest = code_block("docs/guide/client-library.md", "apt install ./librelevo-dev_").split("\n", 1)
+    install, rest = code_block("docs/client-library.md", "apt install ./librelevo-dev_").split("\n", 1)
     servers.type("nodo1", install, folder=DEB)
     said = servers.sh("nodo1", "unshare", "--mount", "bash", "-ec", f"mount -t tmpfs none {SOURCE}; ! ls {SOURCE}/* 2>/dev/null; cd /root\n{rest}")
     expect(said.count("says line ") == 3 and "line 3 of 3" in said, "a program compiled against the installed library talks to the cluster")

@@ -4,7 +4,7 @@ set_tests_properties(system.membership PROPERTIES TIMEOUT 180 SKIP_RETURN_CODE 7
 add_test(NAME system.rotation COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/rotation.py ${CMAKE_BINARY_DIR} 5)
 set_tests_properties(system.rotation PROPERTIES TIMEOUT 180 SKIP_RETURN_CODE 77)
 
-# The program of docs/guide/client-library.md, and every tool against a real cluster.
+# The program of docs/client-library.md, and every tool against a real cluster.
 relevo_test_program(client_example SOURCES ${CMAKE_SOURCE_DIR}/docs/guide/client_example.cpp DEPS relevo_membership_client)
 add_test(NAME system.membership_tools COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tools.py $<TARGET_FILE:client_example>)
 set_tests_properties(system.membership_tools PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77

@@ -10,7 +10,7 @@ sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."
 from labkit import RELEVO, Lab, expect, main, run, wait_until  # noqa: E402
 
 EXAMPLE = os.path.abspath(sys.argv[1])
-GUIDE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "..", "docs", "guide")
+DOCS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "..", "docs")
 
 
 class Tools:
@@ -248,8 +248,8 @@ def membership(tool):
 
 
 def example(tool):
-    text = open(os.path.join(GUIDE, "client-library.md")).read()
-    expect("](client_example.cpp)" in text, "the guide links to the program that is built")
+    text = open(os.path.join(DOCS, "client-library.md")).read()
+    expect("](guide/client_example.cpp)" in text, "the documentation links to the program that is built")
     out, _ = tool("nodo2", EXAMPLE, "/run/relevo/membership.sock", "greeting", "200")
     expect(len(re.findall(r"^2:\d+ says line \d+ of 200$", out, re.M)) == 200, "the example hears its 200 lines")
     _, err = tool("nodo2", EXAMPLE, "/run/nothing.sock", "g", "1", code=1)
