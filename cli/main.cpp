@@ -196,7 +196,7 @@ int complete(const Args& args) {
   return pcs::complete(args, std::find(args.begin(), args.end(), "pcs") != args.end() ? Args{} : names);
 }
 
-/// A titled section of `relevo --help`.
+/// A titled section of `relevo --help --all`.
 struct CommandGroup {
   std::string title;
   CommandTable commands;
@@ -274,15 +274,28 @@ CommandTable verbs() {
   return table;
 }
 
-/// Returns the text of `relevo --help`. packaging/manual_page.py and tests/docs/generate_reference.py parse it.
-std::string main_help() {
+/// Returns the commands that `relevo --help` lists without --all.
+CommandTable everyday_commands(const CommandTable& table) {
+  CommandTable everyday;
+  for (const auto& name : words("status vip service fencing node cluster resource quorum config mon explain doctor drill history demo"))
+    everyday.push_back(*std::ranges::find(table, name, &Command::name));
+  return everyday;
+}
+
+/// Returns the text of `relevo --help`. packaging/manual_page.py and tests/docs/generate_reference.py parse the full one.
+std::string main_help(const CommandTable& table, bool lists_all) {
   std::string text =
       "Usage: relevo COMMAND ...\n\n"
       "Manage a high-availability cluster. When a node fails, Relevo moves its virtual IPs and services to another "
       "node.\n\n"
       "Commands:\n";
-  for (const auto& group : command_groups())
-    text += fmt::format("\n{}:\n{}", group.title, command_lines(group.commands));
+  if (lists_all) {
+    for (const auto& group : command_groups())
+      text += fmt::format("\n{}:\n{}", group.title, command_lines(group.commands));
+  } else {
+    text += command_lines(everyday_commands(table)) +
+            "\nRun 'relevo --help --all' for the other commands, such as those for constraints, alerts and migration.\n";
+  }
   return text +
          "\nExamples:\n"
          "  relevo status                                 Show the nodes and resources\n"
@@ -321,7 +334,8 @@ int dispatch(const std::string& called_as, const Args& args) {
   }
   const auto table = verbs();
   if (const auto ended = pcs::report_guessed_command("", table, args)) return *ended;
-  return run_command("relevo", table, args, main_help());
+  const bool asks_for_all = args.size() == 2 && is_choice(args[0], "--help|-h|help") && args[1] == "--all";
+  return run_command("relevo", table, args, main_help(table, asks_for_all));
 }
 
 }  // namespace

@@ -83,7 +83,8 @@ def page_of_guide(section, guide, name, about):
 
 def page_of_program(section, program):
     name = os.path.basename(program)
-    done = subprocess.run([*os.environ.get("RELEVO_EMULATOR", "").split(), program, "--help"], text=True, capture_output=True, check=False)
+    options = ["--help", "--all"] if name == "relevo" else ["--help"]
+    done = subprocess.run([*os.environ.get("RELEVO_EMULATOR", "").split(), program, *options], text=True, capture_output=True, check=False)
     lines = (done.stdout or done.stderr).splitlines()
     usage = next((i for i, line in enumerate(lines) if line.startswith("Usage:")), None)
     if usage is None:  # some compatible tools print no usage line

@@ -98,6 +98,8 @@ def native_options(words: list[str]) -> set[str] | None:
             return None
         command.append(word)
     text = output_of(*command, "--help")
+    if not command:
+        text += output_of("--help", "--all")
     if command and command[0] in pcs_families() and text.startswith(f"relevo {command[0]}"):
         return None  # the help comes from the pcs table
     # A placeholder can stand for the subcommand.
@@ -203,6 +205,14 @@ def pcs_help_mistakes() -> Iterator[str]:
             yield f"pcs {' '.join(command)} --help: does not name pcs"
 
 
+def main_help_mistakes() -> Iterator[str]:
+    short, full = (re.findall(r"^  ([a-z-]+)  +\S", output_of("--help", *option), re.M) for option in ((), ("--all",)))
+    if full != subcommands():
+        yield "relevo --help --all: does not list every command"
+    if not {"status", "vip", "service", "fencing"} <= set(short) < set(full):
+        yield "relevo --help: must list the commands of the quick start, but not all commands"
+
+
 def check_the_checker() -> None:
     for wrong in ("Run 'pcs status'", "Use 'crm_resource --wait'", "Run 'resource clear web'", "Run 'relevo backup'",
                   "Run 'relevo node add n3'", "Run 'relevo resource unban web'", "Run 'relevo cluster key burn'",
@@ -217,7 +227,7 @@ def main() -> int:
     found += [(source, mistake) for source, text in help_texts() for mistake in mistakes_in(text, is_help=True)]
     mistakes = [f"{source}: {mistake}" for source, mistake in found if source not in EXCEPTIONS]
     mistakes += [f"{source}: needs no exception" for source in EXCEPTIONS.keys() - {source for source, _ in found}]
-    mistakes += pcs_help_mistakes()
+    mistakes += [*pcs_help_mistakes(), *main_help_mistakes()]
     print("\n".join(dict.fromkeys(mistakes)) or "ok")
     return 1 if mistakes else 0
 

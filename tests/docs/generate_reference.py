@@ -203,7 +203,7 @@ class Programs:
         yield "Actions: " + ", ".join(f"`{action.attrib['name']}`" for action in metadata.iter("action")) + "."
 
     def help(self, command: list[str], **variables: str) -> str:
-        return self.output(self.build / "bin/relevo", *command, "--help", **variables)
+        return self.output(self.build / "bin/relevo", *command, "--help", *([] if command else ["--all"]), **variables)
 
     def summaries(self, command: list[str]) -> dict[str, str]:
         return dict(re.findall(r"^  ([a-z-]+)  +(\S.*)", self.help(command), re.M))
@@ -237,7 +237,7 @@ class Programs:
             sys.exit(f"Cannot parse the output of 'relevo {' '.join(command)} --help':\n{text}")
 
     def command_reference(self) -> Iterator[str]:
-        """Yields one section for each command, in the order of 'relevo --help'."""
+        """Yields one section for each command, in the order of 'relevo --help --all'."""
         seen: set[tuple[str, str]] = set()
         for name, summary in self.summaries([]).items():
             yield from (f"## relevo {name}", "")
