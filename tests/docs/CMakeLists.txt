@@ -21,11 +21,10 @@ function(add_tutorial_test name)
     ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
 endfunction()
 add_tutorial_test(lab lab.md)
-add_tutorial_test(vip tutorial-vip.md ping:iputils-ping)
 add_tutorial_test(nginx tutorial-nginx.md nginx:nginx-light curl:curl /lib/systemd/systemd:systemd)
 add_tutorial_test(postgresql tutorial-postgresql.md /usr/lib/ocf/resource.d/heartbeat/pgsql:resource-agents
   pg_createcluster:postgresql)
-add_tutorial_test(resources resources.md nginx:nginx-light ping:iputils-ping /lib/systemd/systemd:systemd)
+add_tutorial_test(resources resources.md ping:iputils-ping)
 add_tutorial_test(shared_storage shared-storage.md /usr/lib/ocf/resource.d/heartbeat/Filesystem:resource-agents
   mkfs.ext4:e2fsprogs fuser:psmisc)
 add_tutorial_test(fencing fencing.md)

@@ -30,9 +30,6 @@ from markdown import GUIDE, SOURCE, code_blocks
 from skips import need_program
 
 RETRY_SECONDS = 120
-PASSWORD = "lab-only-1"
-# What a reader types at the prompts of interactive commands.
-ANSWERS = {"passwd ": f"{PASSWORD}\n{PASSWORD}\n", "relevo host auth ": f"hacluster\n{PASSWORD}\n"}
 JOIN_PLACEHOLDER = "relevo vip join TOKEN"
 PREPARATIONS = Path(__file__).resolve().parent / "preparations"
 PROLOGUE = f"""exec 2>&1; cd /tmp; SOURCE={shlex.quote(str(SOURCE))}
@@ -40,8 +37,6 @@ PATH=$(tr : '\\n' <<<"$PATH" | grep -v '/compat$' | paste -sd :)
 """
 DESERVED_WARNINGS = {
     "fencing.md": ("configuration.verify",),  # the lab's watchdog is a virtual one
-    "resources.md": ("hosts.boot", "configuration.verify", "fencing.device"),  # a lab with systemd enables neither the units nor fencing
-    "tutorial-vip.md": ("configuration.verify", "fencing.device", "fencing.two-node"),  # the cluster has no fencing
     "tutorial-postgresql.md": ("hosts.boot",),  # a former primary must be rebuilt before it rejoins
 }
 
@@ -92,10 +87,7 @@ class Reader:
             # The test has a lab of its own, so that it does not disturb one that the developer is using.
             script = re.sub(r"\brelevo lab (\S+)", rf"{RELEVO} lab \1 --name {self.lab.name}", script)
         enter = [] if host == "machine" else [RELEVO, "lab", "exec", "--name", self.lab.name, host, "--"]
-        answers = "".join(answer for command, answer in ANSWERS.items() if "\n" + command in script)
-        done: subprocess.CompletedProcess[str] = run(
-            *enter, "bash", "-ec", script, input=answers, check=False, timeout=240
-        )
+        done: subprocess.CompletedProcess[str] = run(*enter, "bash", "-ec", script, input="", check=False, timeout=240)
         if printed := re.search(r"^relevo vip join \S+$", done.stdout, re.M):
             self.join_command = printed[0]
         return done

@@ -13,7 +13,6 @@ from labkit import BIN, expect, main, run, wait_until
 from skips import need_program
 from storage_cluster import LIMIT, Cluster, Status, two_guests, wait_until_idle
 from storage_stacks import create_cluster
-from tutorial import Administrator
 
 ADDRESS = "192.0.2.100"
 LONGEST_SWITCHOVER = 90  # seconds, on an emulated processor
@@ -101,9 +100,7 @@ def test() -> None:
     need_guest_tools()
     need_program("curl", "curl")
     with two_guests(Image(Path(BIN).resolve().parent, TRIAL_STARTS)) as cluster:
-        admin = Administrator(cluster.run_on_host)
-        admin.open("tutorial-nfs.md")  # only for its first steps, which create the cluster
-        create_cluster(cluster, admin, None)
+        create_cluster(cluster, None)
         first, second = cluster.guests
         for guest in cluster.guests:
             guest.write_file("/var/www/html/index.html", guest.name)

@@ -25,7 +25,8 @@ def progress(text: str) -> None:
 def follow_tutorial(cluster: Cluster, token: int | None) -> None:
     admin = Administrator(cluster.run_on_host)
     admin.open("tutorial-gfs2.md")
-    create_cluster(cluster, admin, token)
+    admin.run_through("systemctl disable")
+    create_cluster(cluster, token, two_links=True)
     admin.run_through("relevo cluster cib gfs2.xml")
     adapt_operations(cluster, "/tmp/gfs2.xml")
     admin.finish()

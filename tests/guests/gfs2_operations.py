@@ -89,7 +89,7 @@ def ocfs2(gfs2: Gfs2Cluster) -> None:
     with gfs2.no_fence():
         for guest in gfs2.guests:
             gfs2.writers.stop(guest)
-        gfs2.node1.sh(f"""mkfs.ocfs2 --quiet --cluster-stack=pcmk --cluster-name=storage --node-slots 2 {OCFS2_DISK}
+        gfs2.node1.sh(f"""mkfs.ocfs2 --quiet --cluster-stack=pcmk --cluster-name=servers --node-slots 2 {OCFS2_DISK}
             cd /tmp; pcs cluster cib ocfs2.xml
             pcs -f ocfs2.xml resource create ocfs2 ocf:heartbeat:Filesystem device={OCFS2_DISK} directory={OCFS2_DIRECTORY} fstype=ocfs2 \\
                 op monitor interval=300s timeout=300s start timeout=300s stop timeout=300s clone interleave=true

@@ -1,6 +1,6 @@
 """Tests live migration between two lab hosts, with libvirt, QEMU and Debian's unmodified VirtualDomain agent.
 
-The commands of tutorial-vm.md create the cluster. The migration speed is limited, so that each fault hits a migration in progress.
+The commands of tutorial-vm.md create the resource. The migration speed is limited, so that each fault hits a migration in progress.
 """
 import argparse
 import base64
@@ -65,8 +65,11 @@ class Cluster:
     def follow_tutorial(self) -> None:
         admin = Administrator(self.run_on_host)
         admin.open("tutorial-vm.md")
-        admin.run_through("relevo cluster setup")
-        self.sh("nodo1", """pcs stonith create fence-nodo1 fence_relevo_lab pcmk_host_list=nodo1 pcmk_delay_base=5s
+        for host in HOSTS:
+            self.sh(host, "echo hacluster:secret | chpasswd")
+        self.sh("nodo1", """relevo host auth -u hacluster -p secret nodo1 addr=172.31.0.11 nodo2 addr=172.31.0.12
+            relevo cluster setup servers nodo1 addr=172.31.0.11 nodo2 addr=172.31.0.12 --start --enable --wait=120
+            pcs stonith create fence-nodo1 fence_relevo_lab pcmk_host_list=nodo1 pcmk_delay_base=5s
             pcs stonith create fence-nodo2 fence_relevo_lab pcmk_host_list=nodo2
             pcs property set stonith-action=off""")
         admin.run_through("relevo status resources")

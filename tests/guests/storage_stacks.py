@@ -23,12 +23,14 @@ UPLOAD_SITE = """server {
 IQN = "iqn.2001-04.com.example:lines"
 
 
-def create_cluster(cluster: Cluster, admin: Administrator, token: int | None) -> None:
-    """Runs the first steps of the open tutorial, and replaces the steps that the tutorial marks as untested."""
+def create_cluster(cluster: Cluster, token: int | None, two_links: bool = False) -> None:
+    """Creates the cluster that the tutorials require. It has the name that `relevo vip add` gives, and no virtual IP."""
     with ThreadPoolExecutor() as pool:
-        list(pool.map(lambda guest: guest.sh("systemctl enable --now relevo-hostd"), cluster.guests))
-    admin.run_through("relevo cluster setup")
+        list(pool.map(lambda guest: guest.sh("echo hacluster:secret | chpasswd; systemctl enable --now relevo-hostd"), cluster.guests))
     first = cluster.guests[0]
+    nodes = " ".join(f"node{number} addr=192.0.2.1{number}" + (f" addr=198.51.100.1{number}" if two_links else "") for number in (1, 2))
+    first.sh(f"""relevo host auth -u hacluster -p secret node1 addr=192.0.2.11 node2 addr=192.0.2.12
+        relevo cluster setup servers {nodes} --start --enable --wait=120""", LIMIT)
     if token:
         first.sh(f"pcs cluster config update totem token={token}")
     first.sh("""pcs stonith create fence-node1 fence_guest pcmk_host_list=node1 pcmk_delay_base=5s
@@ -109,11 +111,10 @@ STACKS = {
 def create_stacks(cluster: Cluster, stacks: list[Stack], token: int | None) -> list[Writer]:
     """Creates the cluster and the stacks, and returns a client for each stack."""
     admin = Administrator(cluster.run_on_host)
-    admin.open(stacks[0].page or "tutorial-nfs.md")
-    create_cluster(cluster, admin, token)
+    create_cluster(cluster, token)
     writers = []
     for stack in stacks:
-        if stack.page and not admin.remaining:
+        if stack.page:
             admin.open(stack.page)
         writers.append(stack.create(cluster, admin))
     for guest in cluster.guests:

@@ -1,5 +1,4 @@
 """Sets up a test cluster with the commands of a tutorial. tests/docs/run_tutorial.py describes the markers of the code blocks."""
-import shlex
 import subprocess
 import sys
 from collections.abc import Callable
@@ -7,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "docs"))
-from run_tutorial import ANSWERS, GUIDE, Reader, Step, read_steps  # noqa: E402
+from run_tutorial import GUIDE, Reader, Step, read_steps  # noqa: E402
 
 RunOnHost = Callable[[str, str], "subprocess.CompletedProcess[str]"]
 
@@ -24,8 +23,7 @@ class Administrator(Reader):
         self.finished: set[str] = set()
 
     def type(self, host: str, script: str) -> "subprocess.CompletedProcess[str]":
-        answers = "".join(answer for command, answer in ANSWERS.items() if f"\n{command}" in f"\n{script}")
-        return self.run_on_host(host, f"exec 2>&1 <<<{shlex.quote(answers)}; cd /tmp\n{script}")
+        return self.run_on_host(host, f"exec 2>&1 </dev/null; cd /tmp\n{script}")
 
     def open(self, page: str) -> None:
         assert not self.remaining, f"the previous tutorial has steps left, from line {self.remaining[0].line}"

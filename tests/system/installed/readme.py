@@ -21,7 +21,8 @@ UNITS = "relevo-hostd relevo-resmgrd relevo-membershipd"
 
 def commands():
     """For the package, for the checkout, and the first address."""
-    package, checkout, first = (code_block("README.md", start) for start in ("apt install ./relevo_", "git clone URL", "relevo vip add"))
+    package, first = (code_block("README.md", start) for start in ("apt install ./relevo_", "relevo vip add"))
+    checkout = code_block("docs/guide/install.md", "git clone URL")
     return package, checkout.replace("URL", "file://" + SOURCE), first
 
 

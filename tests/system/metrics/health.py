@@ -13,7 +13,7 @@ from labkit import Lab, expect, main, wait_until
 from metrics_client import PORT, address_of, background, background_on, client_network, fetch, wait_for_hosts
 from skips import need_program
 
-GUIDE = Path(__file__).resolve().parents[3] / "docs/guide/health-checks.md"
+GUIDE = Path(__file__).resolve().parents[3] / "docs/guide/load-balancers.md"
 SERVICE_PORT = 5432
 PROMOTED = "resource/db/promoted"
 # Like a database that refuses writes on a replica, this server fails each request unless its instance is promoted.

@@ -9,5 +9,5 @@ foreach(scenario nginx refusals failover haproxy disk update units firewall)
 endforeach()
 
 set(run_page ${CMAKE_SOURCE_DIR}/tests/docs/run_tutorial.py)
-add_service_command_test(services_page ${run_page} services.md nginx:nginx-light curl:curl /lib/systemd/systemd:systemd)
+add_service_command_test(operations_page ${run_page} service-operations.md nginx:nginx-light curl:curl /lib/systemd/systemd:systemd)
 add_service_command_test(haproxy_page ${run_page} haproxy.md haproxy:haproxy curl:curl /lib/systemd/systemd:systemd)
