@@ -97,13 +97,14 @@ nlohmann::json gather_membership(const io::Root& root, HostFacts& facts) {
 Status check_witness_credentials(const io::Root& root, const config::DeviceConfig& device, WitnessFacts& facts) {
   if (!device.witness || device.witness->type == "directory") return {};
   const auto path = root.config_dir() + "/" + witness::credentials_file;
-  const auto text = io::read_file(path);
-  if (!text) return pass(text.error());
+  const auto files = witness::select_files(
+      device.witness->location, [&](const std::string& name) { return io::read_file(root.config_dir() + "/" + name); });
+  if (!files) return pass(files.error());
   if (device.witness->type == "azure") {
-    const auto token = witness::parse_sas_token(*text);
+    const auto token = witness::parse_sas_token(files->credentials);
     if (!token) return pass(token.error());
     facts.token_expiry = token->expires.value_or(WallTime{}).seconds;
-  } else if (const auto key = witness::parse_access_key(*text); !key) {
+  } else if (const auto key = witness::parse_access_key(files->credentials); !key) {
     return pass(key.error());
   }
   struct stat file{};

@@ -58,8 +58,10 @@ Status back_up_cluster_files(const io::Root& root) {
     // `prepared` holds the files of a pending cluster setup (cli/hostd/helper/staging.cpp).
     if (const auto name = entry.path().filename(); name != "prepared" && name != "destroyed")
       all.push_back(entry.path().string());
-  for (const auto& name : {witness::credentials_file, witness::ca_file})
-    if (const auto file = fs::path(root.config_dir()) / name; fs::exists(file, error)) all.push_back(file.string());
+  for (const std::string name : {witness::credentials_file, witness::ca_file})
+    for (const auto& variant : {name, name + witness::previous_suffix})
+      if (const auto file = fs::path(root.config_dir()) / variant; fs::exists(file, error))
+        all.push_back(file.string());
   for (const auto& file : {root.authkey(), root.corosync_authkey(), configs[0], configs[1]})
     if (fs::exists(file, error)) all.push_back(file);
   if (all.empty()) return {};

@@ -5,6 +5,7 @@
 
 #include "cli/witness_admin/files.hpp"
 #include "common/base/text.hpp"
+#include "common/config/normalize_text.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/witness_command.hpp"
 #include "common/witness/credentials.hpp"
@@ -12,9 +13,11 @@
 namespace relevo::cli::witness_admin {
 namespace {
 
-/// Returns whether the value has neither control characters, nor the syntax of cluster.conf, nor any of `forbidden`.
+/// Returns whether the value has neither control or invisible characters, nor the syntax of cluster.conf, nor any of
+/// `forbidden`.
 bool is_plain(const std::string& value, const std::string& forbidden) {
   return value.find_first_of(forbidden + "{}#") == std::string::npos && trim(value) == value &&
+         config::normalize_text(value, "").value_or("") == value &&
          std::ranges::none_of(value, [](unsigned char c) { return c < 0x20; });
 }
 
@@ -95,7 +98,8 @@ Result<Candidate> read_candidate(const io::Root& root, const config::ClusterConf
     config = {options.type, options.location, "", random_id(), config.late_claim, config.check_interval};
   } else {
     const auto installed = read_local_files(root);
-    out.credentials = installed.credentials;
+    // A node that has missed a move has the credentials of another store.
+    if (witness::check_location(installed.credentials, config.location)) out.credentials = installed.credentials;
     out.ca = installed.ca;
   }
   if (!options.region.empty()) config.region = options.region;
@@ -108,9 +112,11 @@ Result<Candidate> read_candidate(const io::Root& root, const config::ClusterConf
   if (!read) return pass(read.error());
   if (config.type == "directory") return out;
   if (out.credentials.empty()) return fail(ErrorKind::invalid, text::credentials_missing(option));
+  if (!witness::check_location(out.credentials, config.location))
+    return fail(ErrorKind::invalid, text::file_of_other_store(option));
   const auto credentials = credentials_to_install(out.credentials, is_s3);
   if (!credentials) return in_context(credentials.error(), option);
-  out.credentials = *credentials;
+  out.credentials = witness::with_location(*credentials, config.location);
   return out;
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "cli/support/output.hpp"
 #include "common/io/file.hpp"
@@ -26,24 +27,47 @@ Status write_or_delete(const std::string& path, const std::string& content) {
   return error ? fail(msg::supervisor::remove_failed(path)) : Status();
 }
 
-Status change_file(const io::Root& root, const std::string& step, std::string_view name, const std::string& content) {
-  const auto path = config_file(root, name), saved = fmt::format("{}/{}.previous", root.run_dir(), name);
-  const auto forget = [&] { return write_or_delete(saved, ""); };
-  if (step == "commit") return forget();
-  if (step == "restore") return io::read_file(saved).and_then(std::bind_front(write_or_delete, path)).and_then(forget);
-  if (step != "install") return fail(msg::hostd::unknown_request());
+std::string previous_file(const io::Root& root, std::string_view name) {
+  return config_file(root, name) + witness::previous_suffix;
+}
+
+Status forget_previous_files(const io::Root& root) {
+  auto done = write_or_delete(previous_file(root, witness::credentials_file), "");
+  return done ? write_or_delete(previous_file(root, witness::ca_file), "") : done;
+}
+
+Status restore_previous_files(const io::Root& root) {
+  for (const auto* name : {witness::ca_file, witness::credentials_file}) {
+    const auto content = io::read_file(previous_file(root, name));
+    if (auto done = content ? write_or_delete(config_file(root, name), *content) : pass(content.error()); !done)
+      return done;
+  }
+  return forget_previous_files(root);
+}
+
+/// witness::select_files() finds a matching pair of files after each of these writes.
+Status install_local_files(const io::Root& root, const NodeRequest& request) {
+  const auto previous = read_local_files(root);
   auto done = io::make_directories(root.config_dir());
-  if (done) done = io::write_file_durably(saved, io::read_file(path).value_or(""), 0600);
-  if (done) done = write_or_delete(path, content);
-  if (!done) (void)forget();
+  if (done) done = io::write_file_durably(previous_file(root, witness::ca_file), previous.ca, 0600);
+  if (done) done = io::write_file_durably(previous_file(root, witness::credentials_file), previous.credentials, 0600);
+  if (!done) return done;
+  done = write_or_delete(config_file(root, witness::credentials_file), request.credentials);
+  if (done) done = write_or_delete(config_file(root, witness::ca_file), request.ca);
+  if (!done) (void)restore_previous_files(root);
   return done;
 }
 
 }  // namespace
 
 NodeRequest read_local_files(const io::Root& root) {
-  return {.credentials = io::read_file(config_file(root, witness::credentials_file)).value_or(""),
-          .ca = io::read_file(config_file(root, witness::ca_file)).value_or("")};
+  const auto read = [&](const std::string& name) { return io::read_file(config_file(root, name)); };
+  const auto config = supervisor::check_config(root);
+  const auto configured = config ? config->quorum.device.witness : std::nullopt;
+  if (configured)
+    if (const auto files = witness::select_files(configured->location, read))
+      return {.credentials = files->credentials, .ca = files->ca};
+  return {.credentials = read(witness::credentials_file).value_or(""), .ca = read(witness::ca_file).value_or("")};
 }
 
 Status install_files(const io::Root& root, const hostd::Strings& nodes, NodeRequest request,
@@ -54,11 +78,11 @@ Status install_files(const io::Root& root, const hostd::Strings& nodes, NodeRequ
   auto done = check_answers(answers);
   if (done && then) done = then();
   std::erase_if(answers, [](const auto& one) { return !one.second.problem.empty(); });
-  // After a timeout, the configuration that needs the new files may be in force.
-  const bool keeps = done || done.error().kind == ErrorKind::timeout;
+  // After a timeout, either configuration may be in force, so the nodes keep the files of both.
+  if (!done && done.error().kind == ErrorKind::timeout) return done;
   const auto ended =
-      check_answers(ask_nodes(root, hostd::names_in(answers), operation, {.step = keeps ? "commit" : "restore"}));
-  if (!keeps && !ended) return fail(msg::witness_command::revert_failed(done.error().reason, ended.error().reason));
+      check_answers(ask_nodes(root, hostd::names_in(answers), operation, {.step = done ? "commit" : "restore"}));
+  if (!done && !ended) return fail(msg::witness_command::revert_failed(done.error().reason, ended.error().reason));
   return done;
 }
 
@@ -70,10 +94,10 @@ void delete_files(const io::Root& root, const hostd::Strings& nodes) {
 }
 
 Status change_local_files(const io::Root& root, const NodeRequest& request) {
-  if (auto done = change_file(root, request.step, witness::ca_file, request.ca); !done) return done;
-  auto done = change_file(root, request.step, witness::credentials_file, request.credentials);
-  if (!done && request.step == "install") (void)change_file(root, "restore", witness::ca_file, "");
-  return done;
+  if (request.step == "install") return install_local_files(root, request);
+  if (request.step == "restore") return restore_previous_files(root);
+  if (request.step == "commit") return forget_previous_files(root);
+  return fail(msg::hostd::unknown_request());
 }
 
 }  // namespace relevo::cli::witness_admin

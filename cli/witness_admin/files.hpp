@@ -7,7 +7,7 @@
 
 namespace relevo::cli::witness_admin {
 
-/// Returns a request with the content of this node's files.
+/// Returns a request with the content of the files that this node uses.
 [[nodiscard]] NodeRequest read_local_files(const io::Root& root);
 
 /// Installs the files of `request`, and calls `then` if it is set. After a failure, it restores the previous files.

@@ -108,6 +108,9 @@ Result<std::vector<std::string>> add_witness(const io::Root& root, const Candida
   auto done = edited ? session::check_fencing_change(cluster->file, edited->text) : pass(edited.error());
   if (done) done = check_placement(root, nodes, store, cluster->document);
   if (done) done = test_store(root, nodes, store, cluster->deadline(adds_fencing), candidate.is_new);
+  std::optional<State> previous;
+  if (done && candidate.is_new && cluster->config.quorum.device.witness)
+    done = check_may_retire(root).map([&](const State& state) { previous = state; });
   if (done && DeferredSignals::received() != 0) done = fail(msg::witness_command::interrupted());
   if (!done) return fail(done.error().kind, msg::witness_command::refused(done.error().reason));
   // The files that are being replaced must not be those of a witness that another command has added meanwhile.
@@ -116,11 +119,13 @@ Result<std::vector<std::string>> add_witness(const io::Root& root, const Candida
   if (!done) {
     // The previous witness may have failed a check while its files were replaced.
     (void)run_check(root);
+    if (previous && !previous->trouble.empty()) print_warning(msg::witness_command::log_left_open_by_failed_move());
     return pass(done.error());
   }
   if (!edited->removed.empty()) say("Removed options that conflict with a witness: {}", join(edited->removed, ", "));
   print_line(missing.empty() ? "The witness is ready." : "This node can use the witness.");
   for (const auto& node : missing) print_warning(msg::witness_command::offline_node_unchanged(node));
+  if (previous) warn_if_log_stays_open(*previous);
   if (!adds_fencing) warn_if_quorum_is_ignored(cluster->document);
   return edited->removed;
 }
@@ -145,6 +150,8 @@ Status remove_witness(const io::Root& root) {
   if (!configured) return fail(ErrorKind::not_found, msg::witness_command::not_configured());
   if (!cluster->ring.quorate)
     return fail(ErrorKind::no_quorum, msg::witness_command::removal_needs_quorum(cluster->ring.quorum_reason));
+  const auto state = check_may_retire(root);
+  if (!state) return pass(state.error());
   auto text = config::remove_device(cluster->file.text, cluster->file.path);
   if (text) text = config::set_options(*text, "quorum", {{"two_node", "1"}});
   if (auto done = text ? reload(root, cluster->file, *text) : pass(text.error()); !done)
@@ -153,6 +160,7 @@ Status remove_witness(const io::Root& root) {
   if (configured->type != "directory")
     delete_files(root, {cluster->config.nodes[0].name, cluster->config.nodes[1].name});
   say("The witness was removed, and two_node is set. Its records remain in {}.", configured->location);
+  warn_if_log_stays_open(*state);
   if (!cluster->has_fencing()) print_warning(msg::witness_command::split_brain_possible());
   session::warn_about_fencing(root.prefix);
   return {};

@@ -32,9 +32,11 @@ std::optional<State> read_state(const io::Root& root) {
   if (witness.empty()) return std::nullopt;
   const auto ring = supervisor::summarize(*report);
   State state{.name = resmgr::text_of(witness, "state"),
+              .location = resmgr::text_of(witness, "location"),
               .node = ring.node,
               .is_alone = ring.members.size() < 2,
               .is_quorate = ring.quorate,
+              .awaits_sync = witness.value("awaits_sync", false),
               .checks = resmgr::number_of(witness, "checks"),
               .quorum_reason = ring.quorum_reason};
   std::vector<UserMessage> troubles;
@@ -80,6 +82,19 @@ Status check_node_may_stop(const io::Root& root, const std::string& node) {
   const auto& remaining = node == state->peer ? state->node : state->peer;
   if (state->holder == remaining) return {};
   return fail(ErrorKind::no_quorum, msg::witness_command::could_not_claim(remaining, state->obstacle()));
+}
+
+Result<State> check_may_retire(const io::Root& root) {
+  const auto state = run_check(root);
+  if (!state) return fail(msg::witness_command::state_unknown());
+  // Only the witness's state makes the CIB of such a node win the next sync. Each node forgets it with the witness.
+  if (state->awaits_sync || (state->is_alone && state->name != "holding"))
+    return fail(msg::witness_command::removal_needs_sync(state->peer));
+  return *state;
+}
+
+void warn_if_log_stays_open(const State& state) {
+  if (!state.trouble.empty()) print_warning(msg::witness_command::log_left_open(state.location));
 }
 
 void wait_for_claim(const io::Root& root, std::chrono::seconds limit) {

@@ -15,8 +15,9 @@ namespace relevo::cli::witness_admin {
 struct State {
   std::string name{};    ///< such as `ready`
   std::string holder{};  ///< the name of the node that has won a claim, if any
-  std::string node{}, peer{};
+  std::string location{}, node{}, peer{};
   bool is_alone = false, is_quorate = false;
+  bool awaits_sync = false;  ///< this node was unblocked, and the CIBs are not in sync
   std::uint64_t checks = 0;
   UserMessage trouble{};  ///< of both nodes
   UserMessage quorum_reason{};
@@ -35,6 +36,11 @@ Status check_ready(const io::Root& root);
 /// Runs a check, and fails if the other node is online and would not get the vote after `node` has stopped.
 /// An empty name means this node.
 Status check_node_may_stop(const io::Root& root, const std::string& node = {});
+
+/// Runs a check before the witness is removed or replaced, and returns the state. Errors: changes could then be lost.
+Result<State> check_may_retire(const io::Root& root);
+/// Prints a warning if the nodes may have failed to close the log. `state` is from before the removal or the move.
+void warn_if_log_stays_open(const State& state);
 
 /// Waits while this node is alone and may still win a claim. Prints a warning if it has no quorum afterward.
 void wait_for_claim(const io::Root& root, std::chrono::seconds limit);

@@ -157,13 +157,15 @@ class TestSteps {
 }  // namespace
 
 NodeAnswer run_test_step(const io::Root& root, const NodeRequest& request) {
-  witness::Store store{{request.type, request.location, request.region, request.run}, request.credentials, request.ca};
+  witness::Store store{{request.type, request.location, request.region, request.run},
+                       witness::StoreFiles{request.credentials, request.ca},
+                       true};
   // The installed credentials are sent only to the configured store.
   if (request.type.empty()) {
     const auto config = supervisor::check_config(root);
     const auto configured = config ? config->quorum.device.witness : std::nullopt;
     if (!configured) return {.problem = msg::witness_command::not_configured()};
-    store = {*configured, std::nullopt, std::nullopt};
+    store = {*configured};
   }
   NodeAnswer answer;
   if (const auto done = TestSteps(root, std::move(store), request).run(answer); !done)

@@ -1,6 +1,8 @@
 // Both parsers accept what editors and consoles add: byte order marks, CRLF, comments and quotes.
 #include "common/witness/credentials.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <chrono>
 #include <map>
@@ -12,6 +14,8 @@
 
 namespace relevo::witness {
 namespace {
+
+constexpr std::string_view location_comment = "# Witness: ";
 
 std::vector<std::string> lines_of(std::string_view text) {
   std::vector<std::string> lines;
@@ -45,6 +49,34 @@ std::optional<WallTime> parse_expiry(std::string text) {
 }
 
 }  // namespace
+
+std::string with_location(std::string_view credentials, std::string_view location) {
+  return fmt::format("{}{}\n{}", location_comment, location, credentials);
+}
+
+Status check_location(std::string_view credentials, std::string_view location) {
+  const auto first_line = credentials.substr(0, credentials.find('\n'));
+  if (!first_line.starts_with(location_comment) || trim(first_line.substr(location_comment.size())) == location)
+    return {};
+  return fail(ErrorKind::invalid, msg::witness_store::credentials_of_other_store(location));
+}
+
+Result<StoreFiles> select_files(std::string_view location,
+                                const std::function<Result<std::string>(const std::string&)>& read) {
+  const auto read_pair = [&](const std::string& suffix) -> Result<StoreFiles> {
+    // A command replaces the credentials first, so in this order the old credentials never get the new CA.
+    const auto ca = read(ca_file + suffix);
+    if (!ca && ca.error().kind != ErrorKind::not_found) return pass(ca.error());
+    const auto credentials = read(credentials_file + suffix);
+    if (!credentials) return fail(msg::witness_store::credentials_unreadable(credentials.error().reason));
+    if (const auto own = check_location(*credentials, location); !own) return pass(own.error());
+    return StoreFiles{*credentials, ca.value_or("")};
+  };
+  auto installed = read_pair("");
+  if (installed) return installed;
+  const auto previous = read_pair(previous_suffix);
+  return previous && !previous->credentials.empty() ? previous : installed;
+}
 
 Result<AccessKey> parse_access_key(std::string_view text) {
   std::map<std::string, AccessKey> profiles;

@@ -1,6 +1,7 @@
 // The files with which a node authenticates to the store of a witness. No error quotes their content.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,6 +13,23 @@ namespace relevo::witness {
 
 /// The names of the files in the configuration directory.
 inline constexpr const char *credentials_file = "witness.credentials", *ca_file = "witness-ca.pem";
+/// While a command replaces these files, the previous ones stay beside them with this suffix.
+inline constexpr const char* previous_suffix = ".previous";
+
+/// Returns the credentials with a first line, a comment, that names the only store that may receive them.
+[[nodiscard]] std::string with_location(std::string_view credentials, std::string_view location);
+/// Errors: the credentials name another store. Those without such a line are accepted.
+Status check_location(std::string_view credentials, std::string_view location);
+
+/// The content of the two files. An empty `ca` selects the CAs of the system.
+struct StoreFiles {
+  std::string credentials{}, ca{};
+};
+/// Returns the files for the store at `location`: the installed ones, or else the previous ones.
+/// During a move, the files and cluster.conf do not change at the same moment, and a power loss can end the move
+/// between the two. `read` takes the name of a file. Errors: those of the installed files.
+Result<StoreFiles> select_files(std::string_view location,
+                                const std::function<Result<std::string>(const std::string&)>& read);
 
 /// A key for S3.
 struct AccessKey {

@@ -10,13 +10,14 @@
 namespace relevo::witness {
 
 std::string to_command(const ManagerReport& report) {
-  return fmt::format("witness-manager {:d} {:d} {:d} {:d} {} {}", report.is_leaving, report.has_fencing,
-                     report.is_in_sync, report.needs_vote, report.active_resources, report.confirmed_sync);
+  return fmt::format("witness-manager {:d} {:d} {:d} {:d} {} {} {:d}", report.is_leaving, report.has_fencing,
+                     report.is_in_sync, report.needs_vote, report.active_resources, report.confirmed_sync,
+                     report.has_changed_alone);
 }
 
 std::optional<ManagerReport> parse_manager_report(std::string_view command) {
   const auto parts = words(command);
-  std::array<std::uint64_t, 6> numbers{};
+  std::array<std::uint64_t, 7> numbers{};
   if (parts.size() <= numbers.size() || parts[0] != "witness-manager") return std::nullopt;
   for (std::size_t i = 0; i < numbers.size(); ++i) {
     const auto number = parse_uint(parts[i + 1]);
@@ -28,7 +29,8 @@ std::optional<ManagerReport> parse_manager_report(std::string_view command) {
                        .is_in_sync = numbers[2] != 0,
                        .needs_vote = numbers[3] != 0,
                        .active_resources = static_cast<std::uint32_t>(numbers[4]),
-                       .confirmed_sync = numbers[5]};
+                       .confirmed_sync = numbers[5],
+                       .has_changed_alone = numbers[6] != 0};
 }
 
 }  // namespace relevo::witness

@@ -20,6 +20,7 @@ struct ManagerReport {
   std::uint32_t active_resources = 0;
   /// The last WitnessView::sync_request since which this node has stored a CIB with all changes of both nodes.
   std::uint64_t confirmed_sync = 0;
+  bool has_changed_alone = false;  ///< the configuration has changed since this node was last in a ring with its peer
   bool operator==(const ManagerReport&) const = default;
 };
 

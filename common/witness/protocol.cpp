@@ -23,10 +23,12 @@ Bytes encode(const Job& job) {
   for (const auto* text :
        {&request.name, &request.body, &store.config.type, &store.config.location, &store.config.region})
     out.text(*text);
-  for (const auto* file : {&store.credentials, &store.ca}) {
-    out.boolean(file->has_value());
-    if (*file) out.text(**file);
+  out.boolean(store.files.has_value());
+  if (store.files) {
+    out.text(store.files->credentials);
+    out.text(store.files->ca);
   }
+  out.boolean(store.is_candidate);
   out.boolean(store.new_connection);
   return out.take();
 }
@@ -46,8 +48,8 @@ std::optional<Job> decode_job(BytesView bytes) {
   Job job;
   job.request = {in.u64(), static_cast<Request::Kind>(in.u8()), in.text(), in.text(longest_object)};
   job.store.config = {in.text(), in.text(), in.text()};
-  for (auto* file : {&job.store.credentials, &job.store.ca})
-    if (in.boolean()) *file = in.text();
+  if (in.boolean()) job.store.files = StoreFiles{in.text(), in.text()};
+  job.store.is_candidate = in.boolean();
   job.store.new_connection = in.boolean();
   if (!in.ok() || job.request.kind > Request::Kind::remove || !is_object_name(job.request.name)) return std::nullopt;
   return job;

@@ -7,6 +7,7 @@
 
 #include "common/base/bytes.hpp"
 #include "common/config/cluster_config.hpp"
+#include "common/witness/credentials.hpp"
 #include "common/witness/store.hpp"
 
 namespace relevo::witness {
@@ -16,8 +17,8 @@ inline constexpr std::size_t longest_packet = 400U << 10;
 /// A store, and how to reach it.
 struct Store {
   config::WitnessConfig config{};
-  /// Texts that replace the installed files, so that setup can test them first. An empty `ca` means none.
-  std::optional<std::string> credentials{}, ca{};
+  std::optional<StoreFiles> files{};  ///< used instead of the installed files
+  bool is_candidate = false;          ///< setup tests the store, and must learn of a wrong clock
   bool new_connection = false;
 };
 

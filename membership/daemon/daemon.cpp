@@ -125,6 +125,11 @@ std::optional<Error> Daemon::step(const stack::Input& input) {
   if (misses_.is_news(armed_, now, setup_.config.totem.link_timeout / 3)) misses_.add(*armed_, now, std::chrono::system_clock::now());
   auto output = stack_->step(input, now);
   auto refused = std::move(output.refused);
+  perform_step(std::move(output), now);
+  return refused;
+}
+
+void Daemon::perform_step(stack::Output output, Instant now) {
   if (const auto done = witness_.perform(output.witness, stack_->witness_store()); !done) {
     log::write(Level::error, done.error().reason);
     failed_ = true;
@@ -139,7 +144,6 @@ std::optional<Error> Daemon::step(const stack::Input& input) {
   if (!output.silent_paths.empty() && setup_.config.quorum.device.configured) carrier_.start(setup_.addresses.at(setup_.self));
   perform(std::move(output));
   if (started_) store_.expect(stack_->greatest_ring_seq());
-  return refused;
 }
 
 void Daemon::record_quorum(const QuorumView& quorum) {

@@ -66,6 +66,8 @@ class Daemon {
   std::optional<Error> step(const stack::Input& input);
   /// Now, or when the disk has taken a ring number that it or an earlier one follows from.
   void perform(stack::Output output);
+  /// Performs the parts of a new output that do not wait for the disk, and passes the rest to perform().
+  void perform_step(stack::Output output, Instant now);
   void act(stack::Output output);
   /// Notes a loss of quorum for the status report, and tells the service manager.
   void record_quorum(const QuorumView& quorum);

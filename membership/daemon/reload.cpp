@@ -163,10 +163,11 @@ void Daemon::propose(Candidate wanted, Reply reply) {
 }
 
 void Daemon::submit(const Candidate& wanted, const Reply& reply, Instant deadline) {
-  auto output = stack_->step(stack::Propose{reload::in_force_of(wanted.config), wanted.text}, loop_.now());
+  const auto now = loop_.now();
+  auto output = stack_->step(stack::Propose{reload::in_force_of(wanted.config), wanted.text}, now);
   if (output.proposed) replies_[*output.proposed] = reply;
   const auto refused = output.refused;
-  perform(std::move(output));
+  perform_step(std::move(output), now);
   arm_timer(next_tick());
   if (!refused) return;
   if (refused->reason.find(msg::reload::membership_changing).empty() || is_proposal_waiting_ || loop_.now() >= deadline)

@@ -147,7 +147,8 @@ Json quorum_json(const stack::Status& status, const config::QuorumConfig& config
                        {"checked_ms_ago", summary.since_check ? Json(milliseconds(*summary.since_check)) : Json()},
                        {"claim_ms", milliseconds(summary.claim_time)},
                        {"deadline_ms", milliseconds(summary.deadline)},
-                       {"can_unblock", summary.can_unblock}};
+                       {"can_unblock", summary.can_unblock},
+                       {"awaits_sync", summary.awaits_sync}};
   return quorum;
 }
 

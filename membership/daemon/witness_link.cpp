@@ -11,7 +11,6 @@
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/witness.hpp"
-#include "common/witness/credentials.hpp"
 
 namespace relevo::membership {
 namespace {
@@ -23,7 +22,7 @@ constexpr Duration lifetime_after_request = 90s, lifetime_after_stop = 10s;
 
 WitnessLink::WitnessLink(io::Loop& loop, const io::Root& root, std::function<void(const stack::Input&)> step)
     : loop_(loop),
-      run_directory_(root.run_dir()),
+      root_(root),
       state_path_(root.state_dir() + "/witness"),
       hold_path_(root.run_dir() + "/witness-vote"),
       step_(std::move(step)),
@@ -54,13 +53,10 @@ Status WitnessLink::perform(const witness::Output& output, const std::optional<c
   return {};
 }
 
-void WitnessLink::close(const config::WitnessConfig& store, const witness::Request& request) {
-  // During a move, the files already belong to the new store. cli/witness_admin/files.cpp keeps the previous ones.
-  const auto previous = [this](const char* name) {
-    const auto text = io::read_file(fmt::format("{}/{}.previous", run_directory_, name));
-    return text ? std::optional(*text) : std::nullopt;
-  };
-  client_.send({store, previous(witness::credentials_file), previous(witness::ca_file)}, request);
+void WitnessLink::close(const config::WitnessConfig& store, const witness::Closing& closing) {
+  // The closing continues even if a failed move brings this witness back, because the nodes then begin a new log.
+  retired_.remove_if([](const RetiredWitness& one) { return one.has_ended(); });
+  retired_.emplace_back(loop_, root_, store, closing);
 }
 
 void WitnessLink::on_stop() {

@@ -2,12 +2,14 @@
 #pragma once
 
 #include <functional>
+#include <list>
 #include <optional>
 #include <string>
 
 #include "common/io/loop.hpp"
 #include "common/io/root.hpp"
 #include "common/witness/client/store_client.hpp"
+#include "membership/daemon/retired_witness.hpp"
 #include "membership/stack/stack.hpp"
 
 namespace relevo::membership {
@@ -22,8 +24,8 @@ class WitnessLink {
   [[nodiscard]] stack::WitnessFiles load();
   /// Errors: a hold that has ended cannot be deleted, so the peer must not learn of its end.
   Status perform(const witness::Output& output, const std::optional<config::WitnessConfig>& store);
-  /// Sends the last request to a store that is no longer the witness.
-  void close(const config::WitnessConfig& store, const witness::Request& request);
+  /// Begins to close the log in a store that is no longer the witness.
+  void close(const config::WitnessConfig& store, const witness::Closing& closing);
   /// Lets the hold expire, unless the daemon is started again at once.
   void on_stop();
 
@@ -32,10 +34,12 @@ class WitnessLink {
   void save(const witness::Saved& saved);
 
   io::Loop& loop_;
-  std::string run_directory_, state_path_, hold_path_;
+  io::Root root_;
+  std::string state_path_, hold_path_;
   std::function<void(const stack::Input&)> step_;
   std::optional<witness::Hold> hold_;
   witness::StoreClient client_;
+  std::list<RetiredWitness> retired_;
 };
 
 }  // namespace relevo::membership

@@ -27,8 +27,8 @@ void Stack::Impl::configure_device(const config::ClusterConfig& config) {
   if (quorum::device_id(device) != quorum::device_id(config.quorum.device)) {
     // Quorum forgets the vote of a device that is replaced.
     if (witness || config.quorum.device.witness) vote_told = false;
-    if (const auto last = witness ? witness->closing_request() : std::nullopt)
-      out.closed_witness = {*device.witness, *last};
+    if (const auto closing = witness ? witness->closing() : std::nullopt)
+      out.closed_witness.emplace(*device.witness, *closing);
   }
   device = config.quorum.device;
   if (!arbiter || (device.configured && !device.witness)) return;

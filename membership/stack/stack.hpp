@@ -29,6 +29,7 @@
 #include "membership/stack/keys.hpp"
 #include "membership/stack/reload.hpp"
 #include "membership/stack/witness.hpp"
+#include "membership/witness/closing.hpp"
 
 namespace relevo::watchdog {
 struct Membership;
@@ -192,8 +193,8 @@ struct Output {
   std::vector<links::SilentPath> silent_paths{};
   /// The files and requests of the witness. They come before all else, and do not wait for the disk.
   witness::Output witness{};
-  /// The last request for a witness that was removed or replaced. Its answer is not needed.
-  std::optional<std::pair<config::WitnessConfig, witness::Request>> closed_witness{};
+  /// The last requests for a witness that was removed or replaced. The stack does not need their answers.
+  std::optional<std::pair<config::WitnessConfig, witness::Closing>> closed_witness{};
 };
 
 // ---- status -------------------------------------------------------------------------------------------------

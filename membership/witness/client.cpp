@@ -70,12 +70,9 @@ Status Client::unblock(Instant now) {
   return {};
 }
 
-/// A claim without an author counts as the peer's claim on both nodes.
-std::optional<Request> Client::closing_request() const {
+std::optional<Closing> Client::closing() const {
   const auto stored = local_.saved.stored();
-  if (!stored) return std::nullopt;
-  const bool has_unadopted_record = cycle_ && cycle_->progress().phase == Phase::opened;
-  return create_request({has_unadopted_record ? stored->at.next().next() : stored->at.next(), Record::Kind::claim});
+  return stored ? std::optional(Closing(*stored)) : std::nullopt;
 }
 
 Output Client::step(const Situation& situation, Instant now) {
@@ -88,9 +85,10 @@ Output Client::step(const Situation& situation, Instant now) {
   follow_peer();
   run();
   // The changes of such a node must win the next sync, even if the store has never taken its unblock.
+  // Without changes it must not win, because its peer may later have claimed the vote and made some.
   auto& was_forced = local_.saved.had_forced_quorum;
-  const bool is_in_sync = local_.manager.is_in_sync && local_.peer && local_.peer->is_in_sync;
-  was_forced = (was_forced || situation.has_forced_quorum) && !local_.holds && !is_in_sync;
+  const bool has_forced_changes = situation.has_forced_quorum && local_.manager.has_changed_alone;
+  was_forced = (was_forced || has_forced_changes) && !local_.holds && !are_in_sync();
   RELEVO_ASSERT(!local_.holds || (!local_.saved.is_stale && local_.saved.chain.back().author == local_.settings.self),
                 "witness rule 3: a stale node holds the vote");
   RELEVO_ASSERT(!cycle_ || cycle_->progress().phase < Phase::released || !(local_.holds || claimant_.is_claiming()),
@@ -138,8 +136,7 @@ void Client::run() {
   if (local_.holds && !held) vouched_ = now_;
   if (!cycle_) return;
   // A claim voids the release and the survey. After a wait for the CIB, the survey may be too old to rely on.
-  const bool are_in_sync = local_.manager.is_in_sync && local_.peer && local_.peer->is_in_sync;
-  const bool has_synced = !std::exchange(were_in_sync_, are_in_sync) && are_in_sync;
+  const bool has_synced = !std::exchange(were_in_sync_, are_in_sync()) && are_in_sync();
   const bool waits_to_release = local_.holds && cycle_->progress().phase == Phase::surveyed;
   if (claimant_.is_claiming() != was_claiming || (has_synced && waits_to_release)) cycle_->restart(local_, now_);
   cycle_->advance(local_, claimant_.is_claiming(), now_);
@@ -166,6 +163,8 @@ void Client::tell_peer() {
                             .trouble = trouble().text()};
   if (std::exchange(sent_, statement) != statement) local_.out.statement = encode(statement);
 }
+
+bool Client::are_in_sync() const { return local_.manager.is_in_sync && local_.peer && local_.peer->is_in_sync; }
 
 bool Client::is_ready() const {
   const auto& saved = local_.saved;
@@ -253,7 +252,8 @@ Summary Client::summary(Instant now) const {
           .since_check = health.checks() != 0 ? std::optional(now - health.checked()) : std::nullopt,
           .claim_time = local_.claim_time,
           .deadline = local_.deadline(),
-          .can_unblock = !local_.situation.has_peer && !local_.holds};
+          .can_unblock = !local_.situation.has_peer && !local_.holds,
+          .awaits_sync = view().was_unblocked && !are_in_sync()};
 }
 
 }  // namespace relevo::witness

@@ -9,6 +9,7 @@
 #include "common/base/view.hpp"
 #include "membership/quorum/device.hpp"
 #include "membership/witness/claimant.hpp"
+#include "membership/witness/closing.hpp"
 #include "membership/witness/cycle.hpp"
 
 namespace relevo::witness {
@@ -42,9 +43,8 @@ class Client final : public quorum::Device {
   void check(Instant now);
   /// Claims the vote although the peer may have newer changes. Errors: the node is not alone, or holds the vote.
   [[nodiscard]] Status unblock(Instant now);
-  /// Returns a request that ends the log of a witness that is being removed. A node that is later reverted to a
-  /// snapshot still uses that witness, and must not win there.
-  [[nodiscard]] std::optional<Request> closing_request() const;
+  /// Returns the requests for a witness that is being removed, or nothing if this node has no record.
+  [[nodiscard]] std::optional<Closing> closing() const;
   /// Acts on the events, the membership and the time.
   [[nodiscard]] Output step(const Situation& situation, Instant now);
 
@@ -71,6 +71,7 @@ class Client final : public quorum::Device {
   void run();
   void save();
   void tell_peer();
+  [[nodiscard]] bool are_in_sync() const;
   [[nodiscard]] bool is_ready() const;
   [[nodiscard]] bool is_stale() const;
   [[nodiscard]] UserMessage trouble() const;

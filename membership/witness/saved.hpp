@@ -21,7 +21,7 @@ struct Saved {
   std::uint64_t discarded_end = 0;  ///< the number after that log's last record
   std::uint64_t unblocks = 0;       ///< the number of the last unblock that this node has made, or synced with (rule 8)
   std::uint64_t races_to_pass = 0;  ///< before a suspension ends
-  bool had_forced_quorum = false;   ///< see Situation::has_forced_quorum. The next sync of the CIBs ends it
+  bool had_forced_quorum = false;   ///< it has changed the CIB on lowered expected votes, and no sync has followed
 
   [[nodiscard]] std::optional<Record> stored() const;
   /// Makes `record` the stored record.

@@ -56,25 +56,27 @@ bool has_expired(const std::string& credentials, const http::Reply& reply) {
 
 }  // namespace
 
-Buckets::Buckets(const io::Root& root)
-    : credentials_(root.config_dir() + "/" + credentials_file), ca_(root.config_dir() + "/" + ca_file) {}
+Buckets::Buckets(const io::Root& root) {
+  for (const std::string name : {credentials_file, ca_file})
+    for (const auto& file : {name, name + previous_suffix}) files_.try_emplace(file, root.config_dir() + "/" + file);
+}
 
 Result<Answer> Buckets::perform(const Job& job) {
-  const auto credentials = job.store.credentials ? Result<std::string>(*job.store.credentials) : credentials_.read();
-  if (!credentials) return fail(msg::witness_store::credentials_unreadable(credentials.error().reason));
-  auto connection = take_connection(job.store);
+  const auto read = [this](const std::string& name) { return files_.at(name).read(); };
+  const auto files =
+      job.store.files ? Result<StoreFiles>(*job.store.files) : select_files(job.store.config.location, read);
+  if (!files) return pass(files.error());
+  auto connection = take_connection(job.store, files->ca);
   if (!connection) return pass(connection.error());
-  auto answer = exchange(job, *credentials, *connection);
+  auto answer = exchange(job, files->credentials, *connection);
   connection->used = Clock::now();
   const std::lock_guard lock(mutex_);
   idle_.push_back(std::move(*connection));
   return answer;
 }
 
-Result<Buckets::Connection> Buckets::take_connection(const Store& store) {
-  const auto file = store.ca ? Result<std::string>(*store.ca) : ca_.read();
-  if (!file && file.error().kind != ErrorKind::not_found) return pass(file.error());
-  Connection connection{file.value_or("")};
+Result<Buckets::Connection> Buckets::take_connection(const Store& store, const std::string& ca) {
+  Connection connection{ca};
   const std::lock_guard lock(mutex_);
   std::erase_if(idle_, [&](const Connection& idle) {
     return idle.ca != connection.ca || Clock::now() - idle.used > longest_idle_time;
@@ -105,7 +107,7 @@ Result<Answer> Buckets::exchange(const Job& job, const std::string& credentials,
     if (reply->status == 403 && has_expired(credentials, *reply)) return fail(msg::witness_store::sas_expired());
     // Setup reports a wrong clock. A running cluster must not lose its witness to one.
     if (const auto date = date_of(*reply);
-        date && answer.error.is(msg::witness_store::wrong_clock) && !job.store.credentials)
+        date && answer.error.is(msg::witness_store::wrong_clock) && !job.store.is_candidate)
       clock_offset_ = date->seconds - std::time(nullptr);
     else if (reply->status == 409 || reply->status == 429)  // another request for this name is in progress
       io::blocking_wait(attempt * attempt * 25ms);

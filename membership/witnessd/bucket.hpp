@@ -3,6 +3,7 @@
 
 #include <atomic>
 #include <chrono>
+#include <map>
 #include <mutex>
 #include <string>
 #include <vector>
@@ -30,10 +31,10 @@ class Buckets {
     http::Session session{};
     std::chrono::steady_clock::time_point used{};
   };
-  Result<Connection> take_connection(const Store& store);
+  Result<Connection> take_connection(const Store& store, const std::string& ca);
   Result<Answer> exchange(const Job& job, const std::string& credentials, Connection& connection);
 
-  CachedFile credentials_, ca_;
+  std::map<std::string, CachedFile> files_;     ///< by name
   std::atomic<std::int64_t> clock_offset_ = 0;  ///< the store's time minus this host's, in seconds
   std::mutex mutex_;
   std::vector<Connection> idle_;

@@ -122,8 +122,9 @@ bool replaces_offline_node(const io::Root& root, const std::string& name, const 
 }
 
 /// Completes a change of the node list that has also removed the witness.
-void finish_witness_removal(const io::Root& root, const Args& nodes) {
+void finish_witness_removal(const io::Root& root, const witness_admin::State& witness, const Args& nodes) {
   say("The witness was removed, because it applies only to a cluster of two nodes.");
+  witness_admin::warn_if_log_stays_open(witness);
   witness_admin::delete_files(root, nodes);
 }
 
@@ -180,17 +181,23 @@ int add(const Arguments& args) {
   if (!text && text.error().kind == ErrorKind::exists)
     return hostd::client::print_errors({msg::hosts::node_exists_remove_first(name), ErrorKind::exists});
   if (!text) return hostd::client::print_errors(text.error());
-  const auto witness = witness_admin::read_state(root);
+  auto witness = witness_admin::read_state(root);
   // Without the witness, this node would have one vote of three.
   if (witness && witness->is_alone && !is_replacement)
     return print_error({msg::witness_command::growth_needs_peer(witness->peer), ErrorKind::no_quorum});
+  if (witness && !is_replacement) {
+    const auto checked = witness_admin::check_may_retire(root);
+    if (!checked) return print_error(checked.error());
+    witness = *checked;
+  }
   const auto joined =
       sbd_admin::add_with_fencing(root, {name, *text, sbd_words, !args.has("no-watchdog-validation")},
                                   [&] { return join_cluster(root, name, *file, *text, args.has("force")); });
   if (!joined) return hostd::client::print_errors(joined.error());
   say("{}: added to the cluster", name);
   if (witness)
-    is_replacement ? copy_witness_files(root, name) : finish_witness_removal(root, {witness->node, witness->peer});
+    is_replacement ? copy_witness_files(root, name)
+                   : finish_witness_removal(root, *witness, {witness->node, witness->peer});
   session::warn_about_fencing(root.prefix);
   warn_about_device_of(root.prefix, name, msg::fencing_change::replaced_node);
   int code = args.has("enable") ? hostd::client::run_on_hosts(root, ops.enable_hosts, {.hosts = {name}}) : exit_ok;
@@ -246,7 +253,7 @@ int remove(const Arguments& args) {
       return hostd::client::print_errors(done.error());
     (void)node_admin::remove_node({.name = name, .force = true, .root = prefix, .checks_fence_delay = false});
     say("{}: removed from the cluster", name);
-    if (witness) finish_witness_removal(root, {witness->node});
+    if (witness) finish_witness_removal(root, *witness, {witness->node});
     set_fence_delay_if_needed(prefix);
     warn_about_device_of(prefix, name, msg::fencing_change::stale_device);
   }

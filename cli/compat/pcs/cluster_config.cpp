@@ -11,8 +11,11 @@
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "common/base/text.hpp"
 #include "common/config/edit/node_list.hpp"
+#include "common/io/file.hpp"
+#include "common/io/root.hpp"
 #include "common/message/codes/cluster_config.hpp"
 #include "common/message/codes/hosts.hpp"
+#include "common/witness/credentials.hpp"
 #include "resmgr/edit/rename_node.hpp"
 
 namespace relevo::cli::pcs {
@@ -37,7 +40,9 @@ Status show_cluster_config(const Arguments& arguments, const ParsedConfig& file)
   if (const auto transport = transport_of(file.sections);
       transport != "knet" && transport != "udp" && transport != "udpu")
     return fail(ErrorKind::invalid, msg::hosts::transport_invalid(transport));
-  fmt::print("{}", cluster_config_text(file.sections, *format));
+  const bool has_witness_ca = arguments.option("--corosync_conf").empty() &&
+                              io::file_exists(io::find_root(arguments.root).config_dir() + "/" + witness::ca_file);
+  fmt::print("{}", cluster_config_text(file.sections, *format, has_witness_ca));
   return {};
 }
 

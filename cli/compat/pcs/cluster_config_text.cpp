@@ -141,19 +141,20 @@ std::string setup_command(const Settings& settings) {
 }
 
 /// The command names the installed credentials, because its text must not contain them.
-std::string witness_add_command(const Settings& options) {
+std::string witness_add_command(const Settings& options, bool has_ca) {
   const auto type = options.value("type", "");
   std::vector<std::string> lines{
       fmt::format("pcs quorum witness add {} {}", shell_quote(type), shell_quote(options.value("location", "")))};
   if (type == "s3") lines.push_back("--region " + shell_quote(options.value("region", "")));
   if (type != "directory")
     lines.push_back(fmt::format("--{}-file /etc/relevo/{}", type == "s3" ? "key" : "sas", witness::credentials_file));
+  if (has_ca) lines.push_back(fmt::format("--ca-file /etc/relevo/{}", witness::ca_file));
   if (options.contains("late_claim")) lines.push_back("--late-claim " + shell_quote(options.value("late_claim", "")));
   return join(lines, " \\\n  ");
 }
 
-std::string device_add_command(Settings device) {
-  if (device["model"] == "witness") return witness_add_command(device["model_options"]);
+std::string device_add_command(Settings device, bool has_witness_ca) {
+  if (device["model"] == "witness") return witness_add_command(device["model_options"], has_witness_ca);
   std::vector<std::string> lines{"pcs quorum device add"};
   device["generic_options"].erase("votes");  // follows from the algorithm
   add_option_arguments(lines, "", "", device["generic_options"]);
@@ -169,12 +170,13 @@ std::string transport_of(const config::Section& root) {
   return transport.empty() ? "knet" : to_lower(transport);
 }
 
-std::string cluster_config_text(const config::Section& root, OutputFormat format) {
+std::string cluster_config_text(const config::Section& root, OutputFormat format, bool has_witness_ca) {
   const auto settings = cluster_settings(root);
   if (format == OutputFormat::text) return settings_text(settings);
   if (format == OutputFormat::json) return settings.dump(-1, ' ', false, Settings::error_handler_t::replace) + "\n";
   std::vector<std::string> commands{setup_command(settings)};
-  if (!settings["quorum_device"].is_null()) commands.push_back(device_add_command(settings["quorum_device"]));
+  if (!settings["quorum_device"].is_null())
+    commands.push_back(device_add_command(settings["quorum_device"], has_witness_ca));
   return command_list_text(commands);
 }
 

@@ -48,6 +48,8 @@ std::vector<BackupFile> backup_files() {
           {"/etc/relevo/arbiter.token", 0600},
           {fmt::format("{}/{}", top.config_dir(), witness::credentials_file), 0600},
           {fmt::format("{}/{}", top.config_dir(), witness::ca_file), 0600},
+          {fmt::format("{}/{}{}", top.config_dir(), witness::credentials_file, witness::previous_suffix), 0600},
+          {fmt::format("{}/{}{}", top.config_dir(), witness::ca_file, witness::previous_suffix), 0600},
           {top.cib_file(), 0640},
           {fence_devices_file(), 0640}};
 }

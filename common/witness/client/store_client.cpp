@@ -85,7 +85,6 @@ void StoreClient::flush() {
 }
 
 void StoreClient::receive() {
-  if (!socket_) return;  // the wait had already ended when the socket was closed
   Bytes packet(4 * longest_object);
   const auto size = ::recv(socket_->fd(), packet.data(), packet.size(), MSG_DONTWAIT);
   if (size == 0 || (size < 0 && errno != EAGAIN)) return disconnect(msg::witness_store::process_ended());

@@ -35,6 +35,9 @@ void WitnessReporter::report(Conditions conditions, const Disks& disks, const No
   report_.has_fencing = replica.is_fencing_enabled();
   report_.is_in_sync = node.sync.is_synced() && replica.seniority().size() == 2 && have_working_disks(replica);
   report_.needs_vote = needs_vote(conditions, node, turn.now);
+  const auto version = on_disk(replica.ranked_version());
+  if (!shared_ || replica.quorum().members.size() > 1) shared_ = version;
+  report_.has_changed_alone = version != *shared_;
   // Each new count is a message in the ring, which must not slow down the start of many resources.
   if (turn.now >= next_count_ || turn.out.exit || !sent_ || sent_->is_leaving != report_.is_leaving) {
     report_.active_resources = count_active_resources(node.local);

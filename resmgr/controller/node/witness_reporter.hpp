@@ -34,6 +34,7 @@ class WitnessReporter {
   std::optional<witness::ManagerReport> sent_;
   std::uint64_t sync_request_ = 0;  ///< the request that `required_` belongs to
   cib::Version required_;
+  std::optional<cib::Version> shared_;  ///< from the start of this process, or from the last ring with the peer
   std::optional<Instant> alone_since_;
   Instant next_count_{};
 };

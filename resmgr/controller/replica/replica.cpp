@@ -91,12 +91,14 @@ cib::Version Replica::ranked_version() const {
 bool Replica::is_majority() const {
   // Who came with an empty disk knows nothing of what it took part in: it counts when everybody is here.
   const auto all = partition_.votes_of_nodes();
-  return std::uint64_t{2} * partition_.votes_of(nodes_.proven_members()) > all || partition_.votes_of(seniority()) >= all;
+  return std::uint64_t{2} * partition_.votes_of(nodes_.proven_members()) > all ||
+         partition_.votes_of(seniority()) >= all;
 }
 
 bool Replica::misses_memory() const {
   if (is_majority()) return false;
-  return !nodes_.proven_members().empty() && std::uint64_t{2} * partition_.votes_of(seniority()) > partition_.votes_of_nodes();
+  return !nodes_.proven_members().empty() &&
+         std::uint64_t{2} * partition_.votes_of(seniority()) > partition_.votes_of_nodes();
 }
 
 bool Replica::may_fence_pending_node(NodeId node) const {
@@ -127,7 +129,11 @@ bool Replica::refresh_rights() {
     // The quorum of a ring is told after the ring: until then the votes are those of the ring before.
     // Nor does a state count that the others have gone on without: its members are not in sync with it any more.
     if (by_majority && partition_.is_in_sync && partition_.has_quorum_report()) {
-      cib_.raise_lineage(ring().ring.seq);
+      // A lone node without the witness's vote runs on lowered expected votes, and its peer may still win a claim.
+      // Its CIB must then outrank the peer's only if it has changes, which send_hello() ensures.
+      const auto& quorum = partition_.quorum;
+      if (!quorum.witness || quorum.members.size() > 1 || partition_.contains(quorum.witness->holder))
+        cib_.raise_lineage(ring().ring.seq);
       nodes_.prove_members();
     }
   }
@@ -222,7 +228,8 @@ bool Replica::takes_only_attributes() const {
 bool Replica::is_shutting_down(NodeId node) const { return has_announced_shutdown(cib(), uuid_of(node)); }
 
 std::string Replica::digest() const {
-  auto text = fmt::format("{} {} {} {}", cib().digest(), cib::to_string(cib().version()), lineage(), partition_.is_established);
+  auto text =
+      fmt::format("{} {} {} {}", cib().digest(), cib::to_string(cib().version()), lineage(), partition_.is_established);
   for (const auto& m : seniority()) text += fmt::format(" {}.{}", m.node, m.client);
   for (const auto& [node, last] : commands_)
     text += fmt::format(" {}:{}:{}:{}", node, last.instance, last.id, last.refused.size());

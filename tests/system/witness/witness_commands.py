@@ -61,7 +61,7 @@ class Pair:
         return f"s3 {url or store.url} --region {REGION} --key-file {self.write_key(store.credentials())}{ca}"
 
     def files(self, node: str) -> str:
-        return self.shell("sha256sum /etc/relevo/witness* /run/relevo/*.previous 2>/dev/null || true", node=node)
+        return self.shell("sha256sum /etc/relevo/witness* 2>/dev/null || true", node=node)
 
     def settings(self) -> list[str]:
         return [self.shell(f"grep -v config_version {CONFIG} | sort", node=node) + self.files(node) for node in NODES]
@@ -160,6 +160,7 @@ def changes() -> None:
         pair.shell(f"{ADD} {pair.s3(store)}", "is ready")
         expect(pair.witness_id() != first, "another location gets a new ID")
         expect(any(b" claim 0 " in record for record in store.snapshot().values()), "the log of the previous witness is closed")
+        pair.shell("pcs cluster config show --output-format=cmd", "--ca-file /etc/relevo/witness-ca.pem")
         pair.refuses(f"{ADD} --ca-file /dev/null", "certificate")
         with SetupOnlyProxy(store) as failing:
             pair.refuses(f"{ADD} {pair.s3(store, failing.url)}", "previous configuration was restored")
@@ -167,6 +168,62 @@ def changes() -> None:
         pair.check_no_credential_is_stored()
         pair.shell(f"{WITNESS} remove", "two_node is set", "fencing is disabled")
         expect(pair.settings() == original, "the settings and files are those from before the witness")
+
+
+def moves() -> None:
+    """Moves and removes the witness during outages of its store. One node also gets the credentials of another store."""
+    with pair_and_proxy(tls=False) as (pair, proxy), pair.undisturbed():
+        store = proxy.store
+
+        def wait_for_closed_logs(count: int) -> None:
+            wait_until(f"{count} logs are closed", lambda: sum(b" claim 0 " in record for record in store.snapshot().values()) == count, 30, 0.5)
+
+        pair.shell(f"{ADD} {pair.s3(store, proxy.url)}; cp {CREDENTIALS} /etc/first", "is ready")
+        with SetupOnlyProxy(store) as failing, proxy.faulty(Faults(down=True)):
+            pair.refuses(f"{ADD} {pair.s3(store, failing.url)}", "previous configuration was restored", "may still be open")
+        wait_for_closed_logs(1)
+        pair.wait_for("ready")
+        with FaultProxy(store) as second:
+            with proxy.faulty(Faults(down=True)):
+                pair.shell(f"{ADD} {pair.s3(store, second.url)}", "is ready", "may still be open")
+            wait_for_closed_logs(2)
+            # A power loss during a move leaves these files.
+            pair.shell(f"mv {CREDENTIALS} {CREDENTIALS}.previous; cp /etc/first {CREDENTIALS}; {WITNESS} test", "passed all tests")
+            pair.shell("relevo doctor --only cluster.witness; relevo config backup /tmp/backup; tar tf /tmp/backup.tar.bz2", "PASS", "credentials.previous")
+            pair.shell(f"rm {CREDENTIALS}.previous")
+            second.exchanges.clear()
+            pair.shell(f"{WITNESS} status", "are not those of")
+            pair.refuses(ADD, "--key-file")
+            pair.refuses(f"{ADD} --key-file {CREDENTIALS}", "another witness")
+            expect(all(one.client == NODO2 for one in second.exchanges), "the store has received no request with the wrong credentials")
+            pair.shell(ADD, "is ready", node="nodo2")
+            with second.faulty(Faults(down=True)):
+                pair.shell(f"{WITNESS} remove", "two_node is set", "may still be open")
+            with second.faulty(Faults(clock_offset=3600)):
+                wait_for_closed_logs(3)
+
+
+def lowered_votes() -> None:
+    """nodo1 runs alone during an outage of the store, and stops. nodo2 then claims the vote, and makes a change."""
+    with pair_and_proxy(tls=False) as (pair, proxy):
+        pair.shell(f"{ADD} {pair.s3(proxy.store, proxy.url)}", "is ready")
+        change = "crm_attribute --name changed-by"
+        for winner in reversed(NODES):
+            with proxy.faulty(Faults(down=True)):
+                pair.shell("relevo cluster stop --all")
+                # Each start raises the number of its ring.
+                pair.shell("for _ in 1 2 3; do relevo cluster start; relevo cluster stop --force; done")
+                pair.shell("relevo cluster start; relevo quorum expected-votes 1")
+                pair.lab.wait_owner("nodo1")
+                if winner == "nodo1":
+                    pair.shell(f"{change} --update nodo1")
+                    pair.refuses(f"{WITNESS} remove", "its changes could be lost")
+                pair.shell("relevo cluster stop --force")
+            pair.shell(f"relevo cluster start --wait; {change} --update nodo2; crm_attribute --name later --update {winner}", node="nodo2")
+            pair.shell("relevo cluster start --wait")
+            pair.wait_for("ready")
+            for node in NODES:
+                pair.shell(f"{change} --query", f"value={winner}", node=node)
 
 
 def azure() -> None:
@@ -205,6 +262,7 @@ def stops() -> None:
         pair.shell("pcs quorum unblock", "powered off", "will be lost", node="nodo2", succeeds=False)
         pair.shell("pcs quorum unblock --force", "Quorum unblocked", node="nodo2")
         pair.lab.wait_owner("nodo2")
+        pair.shell(f"{WITNESS} remove", "its changes could be lost", node="nodo2", succeeds=False)
         pair.shell("relevo cluster start")
         pair.wait_for("ready")
         with proxy.faulty(Faults(down=True)):
@@ -308,4 +366,5 @@ def mixed() -> None:
             pair.shell(add, "is ready")
 
 
-main({one.__name__: one for one in (refusals, unsafe_stores, changes, azure, stops, recovery, node_changes, fencing, update, mixed)}[sys.argv[1]])
+SCENARIOS = (refusals, unsafe_stores, changes, moves, lowered_votes, azure, stops, recovery, node_changes, fencing, update, mixed)
+main({one.__name__: one for one in SCENARIOS}[sys.argv[1]])

@@ -266,11 +266,30 @@ TEST_CASE_METHOD(Pair, "A node that is still stopping its resources claims only 
 }
 
 TEST_CASE_METHOD(Pair, "No node wins in the log of a witness that was removed") {
-  execute(a.client->closing_request().value(), a);
+  auto closing = a.client->closing().value();
+  // The log may have grown since this node stored its record.
+  for (auto cycles = GENERATE(0, 1); cycles > 0; --cycles) {
+    a.client->check(now);
+    run(1s);
+  }
+  a.reaches_store = false;
+  CHECK(closing.on_answer(execute(closing.request(), a)) == Closing::Outcome::failed);
+  a.reaches_store = true;
+  auto outcome = Closing::Outcome::unfinished;
+  while (outcome == Closing::Outcome::unfinished) outcome = closing.on_answer(execute(closing.request(), a));
+  CHECK(outcome == Closing::Outcome::closed);
   split();
   run(1min);
   CHECK(a.state() == "stale");
   CHECK(b.state() == "stale");
+}
+
+TEST_CASE_METHOD(Pair, "The page of a proxy does not count as a closed log") {
+  auto closing = a.client->closing().value();
+  const Answer page{0, Answer::Kind::done, "<html>Please log in</html>"};
+  CHECK(closing.on_answer(page) == Closing::Outcome::unfinished);
+  CHECK(closing.on_answer(page) == Closing::Outcome::failed);
+  CHECK(closing.request().kind == Request::Kind::create);
 }
 
 TEST_CASE_METHOD(Pair, "The peer's failed unblock ends neither a hold nor the right to claim") {
@@ -290,13 +309,16 @@ TEST_CASE_METHOD(Pair, "The peer's failed unblock ends neither a hold nor the ri
   CHECK(a.has_vote());
 }
 
-TEST_CASE_METHOD(Pair, "A node that ran on lowered expected votes without the store wins only the next sync") {
+TEST_CASE_METHOD(Pair, "Only changes on lowered expected votes make a node without the store win the next sync") {
+  const bool has_changed = GENERATE(true, false);
   a.reaches_store = false;
   power_off(b);
   a.situation.has_forced_quorum = true;
+  a.manager.has_changed_alone = has_changed;
   run(1s);
+  a.manager.has_changed_alone = false;
   start(a);
-  CHECK(a.client->view().was_unblocked);
+  CHECK(a.client->view().was_unblocked == has_changed);
   start(b);
   join();
   run(1s);

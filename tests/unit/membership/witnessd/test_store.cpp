@@ -61,6 +61,29 @@ TEST_CASE("A SAS token is read with its quotes or its URL") {
   CHECK_FALSE(parse_sas_token("AccountKey=abc=="));
 }
 
+TEST_CASE("Credentials are valid only for the store that they name") {
+  const auto credentials = with_location("sig=a\n", "https://host/container");
+  CHECK(parse_sas_token(credentials).value().query == "sig=a");
+  CHECK(check_location(credentials, "https://host/container"));
+  CHECK_FALSE(check_location(credentials, "https://host/container2"));
+  CHECK(check_location("sig=a\n", "https://other/container"));
+}
+
+TEST_CASE("During a move, each store gets its own files") {
+  std::map<std::string, std::string> files{{"witness.credentials", with_location("sig=new", "https://new")},
+                                           {"witness.credentials.previous", with_location("sig=old", "https://old")},
+                                           {"witness-ca.pem.previous", "old CA"}};
+  const auto read = [&](const std::string& name) -> Result<std::string> {
+    if (!files.contains(name)) return fail(ErrorKind::not_found, verbatim("no such file"));
+    return files[name];
+  };
+  CHECK(select_files("https://new", read).value().credentials.ends_with("sig=new"));
+  CHECK(select_files("https://new", read).value().ca.empty());
+  CHECK(select_files("https://old", read).value().credentials.ends_with("sig=old"));
+  CHECK(select_files("https://old", read).value().ca == "old CA");
+  CHECK(select_files("https://third", read).error().reason.is(msg::witness_store::credentials_of_other_store));
+}
+
 TEST_CASE("Only a missing object counts as missing, and an error does not repeat the reply") {
   const Job job{{{"s3", "https://host/bucket", "here"}}, {}};
   CHECK(interpret(job, {404, {}, "<Code>NoSuchKey</Code>"}).kind == Answer::Kind::missing);
