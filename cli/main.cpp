@@ -236,7 +236,7 @@ std::vector<CommandGroup> command_groups() {
         cluster_report::report_command(),
         explain::simulate_command(),
         metrics::health_command(),
-        {"metrics", "Serve Prometheus metrics, and health checks for load balancers", metrics::commands, "status"},
+        {"metrics", "Serve Prometheus metrics, and endpoints for load balancers", metrics::commands, "status"},
         {"membership", "Show the cluster membership and network links, or reload cluster.conf",
          membership_view::commands}}},
       {"Hosts and quorum",

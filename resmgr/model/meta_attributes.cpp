@@ -54,7 +54,7 @@ const std::vector<ClusterOption>& meta_attributes() {
        "A shell command that tests whether a node could start the resource. The takeover checks run it as root, in "
        "place of the built-in configuration test. With ACLs, setting it requires write access to all resources."},
       {"relevo-drain", duration, "0", "",
-       "How long a planned stop or demotion waits after the health check of the resource has begun to fail, so that "
+       "How long a planned stop or demotion waits after the resource's endpoint has begun to fail, so that "
        "load balancers can react. The wait is at most half of cluster-delay."},
       {"relevo-local-files", text, "", "",
        "The configuration files that may differ between the nodes, as patterns separated by commas."},

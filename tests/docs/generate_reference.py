@@ -29,6 +29,7 @@ GENERATED = re.compile(r"(<!-- begin generated: (\S+) -->\n).*?(<!-- end generat
 OMITTED_OPTIONS = ("--help", "--root")  # the command reference describes them once
 FENCE_ACTION = re.compile(r"(?<=^pcmk_)(reboot|off|on|list|monitor|status)(?=_)")
 ALIASES_OF_TOOLS = (["mon"], ["quorum", "status"])  # their --help describes crm_mon and corosync-quorumtool
+OMITTED_ALIASES = (["vip", "apply"],)  # the command has its own section
 # Text in single quotes, and long options.
 LITERAL = re.compile(r"(?<!\w)'([^']+)'(?!\w)|(?<![\w-])(--[a-z][\w=-]*)")
 
@@ -225,7 +226,8 @@ class Programs:
             if found := re.match(r"Usage: relevo (.*?)  +(.*)", text):  # the command also runs without a subcommand
                 yield found[1] + "\n", found[2]
             for name in subcommands:
-                yield from self.help_entries([*command, name])
+                if [*command, name] not in OMITTED_ALIASES:
+                    yield from self.help_entries([*command, name])
         elif command not in ALIASES_OF_TOOLS and (found := re.match(r"Usage: ((?:relevo|pcs) .*\n(?: +(?:relevo|pcs) .*\n)*)", text)):
             yield re.sub(r"^ *(relevo|pcs) | \[--root DIR\]", "", found[1], flags=re.M), text[found.end() :]
         elif text.removeprefix("relevo ").startswith(command[0] + " "):  # the format of the pcs manual

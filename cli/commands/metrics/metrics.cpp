@@ -76,16 +76,17 @@ int show_status(const Arguments& args) {
 }  // namespace
 
 CommandTable commands() {
-  return {Command("status", "Show where each host serves metrics and health checks (default)", show_status,
+  return {Command("status", "Show where each host serves metrics (default)", show_status,
                   Usage("[--json]", 0, 0,
-                        "Show where each host serves metrics and health checks.\n"
+                        "Show where each host serves metrics and the endpoints for load balancers.\n"
                         "The exit status is 1 if a host cannot open the port or does not answer.\n\n"
                         "Example:\n"
                         "  relevo metrics status",
                         {{"--json", "Print the status as JSON"}, root_option})),
-          Command("enable", "Serve metrics and health checks on all hosts", enable,
+          Command("enable", "Serve metrics and load balancer endpoints on all hosts", enable,
                   Usage("[--listen ADDRESS:PORT]... [--tls] [--token]", 0, 0,
-                        "Serve Prometheus metrics and health checks on all hosts. This replaces any earlier settings.\n"
+                        "Serve Prometheus metrics and the endpoints for load balancers on all hosts.\n"
+                        "This replaces any earlier settings.\n"
                         "If --listen is repeated, each host uses the first address on which it can listen.\n\n"
                         "Example:\n"
                         "  relevo metrics enable --tls --token",
@@ -94,10 +95,10 @@ CommandTable commands() {
                          {"--tls", "Use HTTPS with the certificate of the web UI"},
                          {"--token", "Require an API token for the metrics"},
                          root_option})),
-          Command("disable", "Stop serving metrics and health checks on all hosts", disable,
+          Command("disable", "Stop serving metrics and load balancer endpoints", disable,
                   Usage("", 0, 0,
-                        "Stop serving metrics and health checks on all hosts.\n"
-                        "Warning: a load balancer that uses the health checks will treat all nodes as failed.\n\n"
+                        "Stop serving metrics and the endpoints for load balancers on all hosts.\n"
+                        "Warning: a load balancer that uses the endpoints will treat all nodes as failed.\n\n"
                         "Example:\n"
                         "  relevo metrics disable",
                         {root_option}))};

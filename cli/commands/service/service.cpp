@@ -36,7 +36,7 @@ std::vector<Option> service_options(bool is_update) {
       {"--tcp PORT", "Fail over if this TCP port does not accept connections"},
       repeatable_option(
           "--check CHECK",
-          "Fail over if this check fails: a URL, 'tcp PORT', 'command LINE',\n'process NAME' or 'file PATH'"),
+          "Fail over if this check fails: a URL, 'tcp PORT', 'command LINE', 'process NAME' or 'file PATH'"),
       {"--gateway ADDRESS", "Fail over if the node cannot ping this address"},
       {"--device DEVICE", "Mount this shared disk before the units start (requires fencing)"},
       {"--directory DIR", "Mount the shared disk on this directory"},
