@@ -140,7 +140,8 @@ def boot_without_server(cluster: Cluster, _options: Options) -> None:
     expect(peer.run(f"findmnt --types nfs,nfs4,cifs {MOUNT}").returncode == 0, "a node that has booted without the server uses the share later")
 
 
-CHECKS: list[Callable[[Cluster, Options], None]] = [short_split, split, power_loss, isolation, hung_mount, hung_mount_of_holder,
+# The hung mounts come first. A split delays a feed, and the longest gap since the start would then hide a missed one.
+CHECKS: list[Callable[[Cluster, Options], None]] = [hung_mount, hung_mount_of_holder, short_split, split, power_loss, isolation,
                                                     restart_with_hung_mount, stale_node, boot_without_server]
 
 
