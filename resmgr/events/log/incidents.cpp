@@ -195,8 +195,21 @@ class HistoryAnalyzer {
       loss.began_ms = std::max(now() - delay, recovery.fence_requested_ms.value_or(now() - delay));
       loss.detected_ms.reset();
     }
-    if (is_node_local_event(entry())) return;
+    if (is_node_local_event(entry())) return share_loss_with_pending_fences(*recovery.loss);
     for (auto& [key, role] : roles_) apply_loss(role, *recovery.loss);
+  }
+
+  /// The target of a fence can return before the survivor has regained quorum. Its resources then start before the
+  /// fence is recorded, and only the loss that was seen without quorum shows that they had stopped.
+  void share_loss_with_pending_fences(const Outage& loss) {
+    for (auto& [incident, nodes] : recoveries_) {
+      const auto target = nodes.find(loss.node);
+      if (target == nodes.end() || !target->second.fence_requested_ms || target->second.loss) continue;
+      auto& shared = target->second.loss.emplace(loss);
+      shared.incident = incident;
+      shared.cause = last_faults_.at(incident);
+      shared.began_ms = std::max(loss.began_ms, *target->second.fence_requested_ms);
+    }
   }
 
   /// The node stays in `role.nodes`, because it can return before its resources are recovered.

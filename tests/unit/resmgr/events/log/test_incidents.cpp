@@ -89,6 +89,13 @@ TEST_CASE("an incident that begins with a claim of the witness names the lost no
   CHECK(analysis.incidents[0].node == "n1");
 }
 
+TEST_CASE("a failover counts if the fenced node returns before the vote of the witness or the end of the fence") {
+  CHECK(summary({at(0, started("n1")), at(5000, fencing()),
+                 at(5200, code::quorum_lost(msg::witness::undecided()), 0, "n2"),
+                 at(5201, code::node_lost("n1"), 0, "n2"), at(5250, code::quorum_gained("")), at(5300, joined()),
+                 at(5400, started("n2"), 40), at(5410, fenced())}) == "vip n1>n2 node_fenced [5000] 0+0+0+400;");
+}
+
 TEST_CASE("a failed start is the cause for the resources that follow it") {
   const History history{
       set_at(0, "web", "target-role"),  at(10, started("n1")),     at(100, failed("start", "n1", "web"), 50),
