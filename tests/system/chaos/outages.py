@@ -248,6 +248,7 @@ def lone_node(r: Round) -> None:
     began = now()
     faults = [lone_crash, lone_crash, lone_pause, lone_hang, lone_renewal] + [short_arbiter_loss] * 3 * r.cluster.arbiter
     with r.rng.choice([stopped, stopped, without_power])(r, peer):
+        time.sleep(1)  # a node that runs all services appears to have recovered until it has noticed the loss
         await_services(r.cluster, [peer], began)
         for fault in r.rng.sample(faults, r.rng.randint(1, 2)):
             with perhaps_in_maintenance(r, node, 0 if fault is lone_renewal else 0.2):
