@@ -2,12 +2,14 @@
 // could claim after it and pass its read-back.
 #include "membership/witness/repair.hpp"
 
+#include <utility>
+
 #include "membership/witness/unblocks.hpp"
 
 namespace relevo::witness {
 
 Repair::Repair(const Saved& saved)
-    : unchecked_(saved.chain), self_(unchecked_.back().author), unblock_(next_unblock(saved)) {}
+    : chain_(saved.chain), unchecked_(saved.chain), self_(unchecked_.back().author), unblock_(next_unblock(saved)) {}
 
 Request Repair::request() const {
   const auto& record = unchecked_.back();
@@ -27,7 +29,12 @@ std::optional<Repair::Outcome> Repair::on_answer(const Answer& answer) {
     has_repaired_ = true;
     step_ = Step::read_result;
   } else if (step_ == Step::read && answer.kind == Answer::Kind::missing) {
-    step_ = Step::create;
+    // The rollback may have come after the reads of the newer records, so the check begins again with the claim.
+    const bool begins_again = !std::exchange(has_seen_loss_, true) && unchecked_.size() < chain_.size();
+    if (begins_again)
+      unchecked_ = chain_;
+    else
+      step_ = Step::create;
   } else if (const auto found = record_in(answer, expected.at); found != expected) {
     // An unreadable record stops the peer's claim too. The error page of a proxy must not stop the services.
     return found && found->is_claim_against(self_) ? Outcome::lost : Outcome::damaged;

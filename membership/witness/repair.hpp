@@ -31,12 +31,12 @@ class Repair {
  private:
   enum class Step : std::uint8_t { read_unblock, read, create, read_result };
 
-  std::vector<Record> unchecked_;
+  std::vector<Record> chain_, unchecked_;
   NodeId self_;
   Position unblock_;
   std::uint64_t unreadable_ = 0;  ///< in the log of unblocks
   Step step_ = Step::read_unblock;
-  bool has_repaired_ = false;
+  bool has_seen_loss_ = false, has_repaired_ = false;
 };
 
 }  // namespace relevo::witness

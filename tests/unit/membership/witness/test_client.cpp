@@ -284,6 +284,23 @@ TEST_CASE_METHOD(Pair, "No node wins in the log of a witness that was removed") 
   CHECK(b.state() == "stale");
 }
 
+TEST_CASE_METHOD(Pair, "A rollback at any point of a repair never leaves the open record without the claim") {
+  power_off(b);
+  run(5s);
+  REQUIRE(a.has_vote());
+  const auto saved = a.options.hold.value().saved;
+  const auto open = read_request(saved.chain.front().at).name, claim = read_request(saved.chain.back().at).name;
+  const auto requests_before_rollback = GENERATE(0, 1, 2);
+  Repair repair(saved);
+  std::optional<Repair::Outcome> outcome;
+  for (int count = 0; !outcome; ++count) {
+    if (count == requests_before_rollback) objects.clear();
+    outcome = repair.on_answer(execute(repair.request(), a));
+    CHECK((objects.contains(claim) || !objects.contains(open)));
+  }
+  CHECK(outcome == Repair::Outcome::repaired);
+}
+
 TEST_CASE_METHOD(Pair, "The page of a proxy does not count as a closed log") {
   auto closing = a.client->closing().value();
   const Answer page{0, Answer::Kind::done, "<html>Please log in</html>"};
