@@ -84,7 +84,7 @@ IncidentTracker::State* IncidentTracker::on_node_fault(const Event& event) {
   state->stage = Stage::recovering;
   if (event.node.empty()) return state;
   state->nodes.insert(event.node);
-  if (is_loss) state->lost_nodes.insert(event.node);
+  if (is_loss || (event.kind == EventClass::fenced && state->observer.empty())) state->lost_nodes.insert(event.node);
   if (is_loss || event.kind == EventClass::fenced) state->awaits_takeover = true;
   if (event.kind == EventClass::fence_requested) state->fence_targets.insert(event.node);
   // The cluster retries a failed fence only if the node is lost.
@@ -108,10 +108,13 @@ IncidentTracker::State* IncidentTracker::find_for_operation(const Event& event, 
            (is_current(state) || (is_activation && event.began_ms - state.last_ms <= start_window_ms));
   });
   if (own != nullptr) return own;
-  // A resource that starts without a stop was on a lost node, even if another resource has failed since.
+  // A resource that starts without a stop was on a lost node, even if another resource has failed since. The target of
+  // a fence counts too, because it can have rebooted before the fence is recorded.
+  const auto has_current_loss = [&](const State& one) {
+    return (!one.lost_nodes.empty() || !one.fence_targets.empty()) && is_current(one);
+  };
   if (is_activation)
-    if (auto* loss = find_newest(event, [&](const State& one) { return !one.lost_nodes.empty() && is_current(one); }))
-      return loss;
+    if (auto* loss = find_newest(event, has_current_loss)) return loss;
   return find_newest(event, [&](const State& state) {
     return is_current(state) && (state.observer.empty() || is_seen_by(state, event));
   });

@@ -38,6 +38,7 @@ struct RoleState {
 struct NodeRecovery {
   std::optional<Outage> loss;
   std::optional<std::int64_t> fence_requested_ms, fenced_ms, first_start_ms;
+  bool is_loss_shared = false, is_fence_cancelled = false;
 };
 
 Cause fault_cause_of(EventClass kind) {
@@ -96,6 +97,7 @@ class HistoryAnalyzer {
     if (kind == EventClass::deactivated) on_deactivated(item.is(msg::event::resource_demoted));
     if (kind == EventClass::operation_failed) on_failed(item);
     if (kind == EventClass::node_lost || kind == EventClass::fenced) on_node_down(item, kind);
+    if (kind == EventClass::fence_cancelled) on_fence_cancelled();
     if (kind == EventClass::fence_requested)
       if (auto& requested = recoveries_[incident_][node_].fence_requested_ms; !requested) requested = now();
   }
@@ -204,11 +206,24 @@ class HistoryAnalyzer {
   void share_loss_with_pending_fences(const Outage& loss) {
     for (auto& [incident, nodes] : recoveries_) {
       const auto target = nodes.find(loss.node);
-      if (target == nodes.end() || !target->second.fence_requested_ms || target->second.loss) continue;
-      auto& shared = target->second.loss.emplace(loss);
+      if (target == nodes.end()) continue;
+      auto& recovery = target->second;
+      if (!recovery.fence_requested_ms || recovery.is_fence_cancelled || recovery.loss) continue;
+      recovery.is_loss_shared = true;
+      auto& shared = recovery.loss.emplace(loss);
       shared.incident = incident;
       shared.cause = last_faults_.at(incident);
-      shared.began_ms = std::max(loss.began_ms, *target->second.fence_requested_ms);
+      shared.began_ms = std::max(loss.began_ms, *recovery.fence_requested_ms);
+    }
+  }
+
+  /// The event can belong to another incident than the request, because a node without quorum reports it.
+  void on_fence_cancelled() {
+    for (auto& [incident, nodes] : recoveries_) {
+      const auto target = nodes.find(node_);
+      if (target == nodes.end() || target->second.fenced_ms) continue;
+      target->second.is_fence_cancelled = true;
+      if (std::exchange(target->second.is_loss_shared, false)) target->second.loss.reset();
     }
   }
 

@@ -96,6 +96,27 @@ TEST_CASE("a failover counts if the fenced node returns before the vote of the w
                  at(5400, started("n2"), 40), at(5410, fenced())}) == "vip n1>n2 node_fenced [5000] 0+0+0+400;");
 }
 
+TEST_CASE("the starts after a fence do not belong to the node loss just before it") {
+  const auto failovers =
+      analyze_history({at(0, started("n2")), at(1, started("n2", "web")), at(3000, code::node_lost("n2")),
+                       at(4000, started("n1")), at(4010, started("n1", "web")), at(4500, joined()), at(5000, fencing()),
+                       at(5200, code::quorum_lost(msg::witness::undecided()), 0, "n2"),
+                       at(5201, code::node_lost("n1"), 0, "n2"), at(5250, code::quorum_gained("")), at(5300, joined()),
+                       at(5400, started("n2")), at(5410, fenced()), at(5420, started("n2", "web"))})
+          .failovers;
+  REQUIRE(failovers.size() == 4);
+  CHECK(failovers[2].incident == "5000");
+  CHECK(failovers[3].incident == "5000");
+}
+
+TEST_CASE("a start after a cancelled fence is no failover") {
+  CHECK(summary({at(0, started("n1")), at(5000, fencing()),
+                 at(5200, code::quorum_lost(msg::witness::undecided()), 0, "n2"),
+                 at(5201, code::node_lost("n1"), 0, "n2"), at(5202, code::fence_cancelled_no_quorum("n1"), 0, "n2"),
+                 at(5250, code::quorum_gained("")), at(5300, joined()), at(5400, started("n2"), 40)})
+            .empty());
+}
+
 TEST_CASE("a failed start is the cause for the resources that follow it") {
   const History history{
       set_at(0, "web", "target-role"),  at(10, started("n1")),     at(100, failed("start", "n1", "web"), 50),
