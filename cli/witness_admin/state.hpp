@@ -17,7 +17,7 @@ struct State {
   std::string holder{};  ///< the name of the node that has won a claim, if any
   std::string location{}, node{}, peer{};
   bool is_alone = false, is_quorate = false;
-  bool awaits_sync = false;  ///< this node was unblocked, and the CIBs are not in sync
+  bool awaits_sync = false;  ///< the CIBs are not in sync, although this node was unblocked or has its peer
   std::uint64_t checks = 0;
   UserMessage trouble{};  ///< of both nodes
   UserMessage quorum_reason{};

@@ -253,7 +253,7 @@ Summary Client::summary(Instant now) const {
           .claim_time = local_.claim_time,
           .deadline = local_.deadline(),
           .can_unblock = !local_.situation.has_peer && !local_.holds,
-          .awaits_sync = view().was_unblocked && !are_in_sync()};
+          .awaits_sync = (view().was_unblocked || local_.situation.has_peer) && !are_in_sync()};
 }
 
 }  // namespace relevo::witness

@@ -59,7 +59,7 @@ struct Summary {
   Duration claim_time{};  ///< how long the two requests of a claim took in the last cycle
   Duration deadline{};
   bool can_unblock = false;
-  bool awaits_sync = false;  ///< this node was unblocked, and the CIBs are not in sync now
+  bool awaits_sync = false;  ///< the CIBs are not in sync, although this node was unblocked or has its peer
 };
 
 }  // namespace relevo::witness

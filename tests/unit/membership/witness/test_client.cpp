@@ -301,6 +301,14 @@ TEST_CASE_METHOD(Pair, "A rollback at any point of a repair never leaves the ope
   CHECK(outcome == Repair::Outcome::repaired);
 }
 
+TEST_CASE_METHOD(Pair, "Both nodes report a missing sync, which prevents the removal of the witness") {
+  CHECK_FALSE(a.client->summary(now).awaits_sync);
+  b.can_sync = false;
+  run(1s);
+  CHECK(a.client->summary(now).awaits_sync);
+  CHECK(b.client->summary(now).awaits_sync);
+}
+
 TEST_CASE_METHOD(Pair, "The page of a proxy does not count as a closed log") {
   auto closing = a.client->closing().value();
   const Answer page{0, Answer::Kind::done, "<html>Please log in</html>"};
