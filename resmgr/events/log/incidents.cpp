@@ -201,8 +201,8 @@ class HistoryAnalyzer {
     for (auto& [key, role] : roles_) apply_loss(role, *recovery.loss);
   }
 
-  /// The target of a fence can return before the survivor has regained quorum. Its resources then start before the
-  /// fence is recorded, and only the loss that was seen without quorum shows that they had stopped.
+  /// Copies a node loss that was seen without quorum to each incident with a pending fence of that node.
+  /// If the node reboots quickly, its resources can start elsewhere before the fence is recorded.
   void share_loss_with_pending_fences(const Outage& loss) {
     for (auto& [incident, nodes] : recoveries_) {
       const auto target = nodes.find(loss.node);
@@ -217,7 +217,7 @@ class HistoryAnalyzer {
     }
   }
 
-  /// The event can belong to another incident than the request, because a node without quorum reports it.
+  /// Searches all incidents, because a node without quorum records the cancellation in a separate incident.
   void on_fence_cancelled() {
     for (auto& [incident, nodes] : recoveries_) {
       const auto target = nodes.find(node_);

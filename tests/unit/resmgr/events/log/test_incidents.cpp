@@ -89,14 +89,14 @@ TEST_CASE("an incident that begins with a claim of the witness names the lost no
   CHECK(analysis.incidents[0].node == "n1");
 }
 
-TEST_CASE("a failover counts if the fenced node returns before the vote of the witness or the end of the fence") {
+TEST_CASE("a failover is reported even if the fenced node rejoins before the fence is recorded") {
   CHECK(summary({at(0, started("n1")), at(5000, fencing()),
                  at(5200, code::quorum_lost(msg::witness::undecided()), 0, "n2"),
                  at(5201, code::node_lost("n1"), 0, "n2"), at(5250, code::quorum_gained("")), at(5300, joined()),
                  at(5400, started("n2"), 40), at(5410, fenced())}) == "vip n1>n2 node_fenced [5000] 0+0+0+400;");
 }
 
-TEST_CASE("the starts after a fence do not belong to the node loss just before it") {
+TEST_CASE("resource starts after a fence are assigned to its incident, not to an earlier node loss") {
   const auto failovers =
       analyze_history({at(0, started("n2")), at(1, started("n2", "web")), at(3000, code::node_lost("n2")),
                        at(4000, started("n1")), at(4010, started("n1", "web")), at(4500, joined()), at(5000, fencing()),
@@ -109,7 +109,7 @@ TEST_CASE("the starts after a fence do not belong to the node loss just before i
   CHECK(failovers[3].incident == "5000");
 }
 
-TEST_CASE("a start after a cancelled fence is no failover") {
+TEST_CASE("a resource start is not reported as a failover if the fence was cancelled") {
   CHECK(summary({at(0, started("n1")), at(5000, fencing()),
                  at(5200, code::quorum_lost(msg::witness::undecided()), 0, "n2"),
                  at(5201, code::node_lost("n1"), 0, "n2"), at(5202, code::fence_cancelled_no_quorum("n1"), 0, "n2"),
