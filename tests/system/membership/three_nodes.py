@@ -159,7 +159,7 @@ def test_reload(nodes, probes):
     nodes[0].process.send_signal(signal.SIGHUP)
     in_force = "applied on all online nodes"
     wait_for("a reload takes effect on every node", lambda: nodes[0].said().count(in_force) == 1)
-    must("token: 5000" in nodes[1].read("cluster.conf"), "and stands in the file of the others")
+    wait_for("and the other nodes then save the file", lambda: all("token: 5000" in node.read("cluster.conf") for node in nodes))
     looked = lambda: run(*nodes[0].net.inside("n1", *nodes[0].options(), "--test"), check=False)
     must(looked().returncode == 0 and "the configuration is valid; this host is node 1" in looked().stdout, "--test accepts a valid file while the daemon is running")
     nodes[0].write("cluster.conf", text.replace("cluster_name", "clustr_name"))
