@@ -30,6 +30,7 @@ WitnessLink::WitnessLink(io::Loop& loop, const io::Root& root, std::function<voi
 
 stack::WitnessFiles WitnessLink::load() {
   constexpr std::size_t longest_file = 4096;
+  RetiredWitness::resume_all(loop_, root_, retired_);
   stack::WitnessFiles files;
   const auto state = io::read_file(state_path_, longest_file);
   if (state) files.saved = witness::decode_saved(as_bytes(*state));
@@ -56,7 +57,7 @@ Status WitnessLink::perform(const witness::Output& output, const std::optional<c
 void WitnessLink::close(const config::WitnessConfig& store, const witness::Closing& closing) {
   // The closing continues even if a failed move brings this witness back, because the nodes then begin a new log.
   retired_.remove_if([](const RetiredWitness& one) { return one.has_ended(); });
-  retired_.emplace_back(loop_, root_, store, closing);
+  retired_.emplace_back(loop_, root_, witness::Store{store}, closing);
 }
 
 void WitnessLink::on_stop() {

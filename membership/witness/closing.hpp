@@ -18,11 +18,14 @@ class Closing {
     failed,  ///< the next request should follow after a wait
   };
 
-  explicit Closing(const Record& stored) : record_{stored.at.next(), Record::Kind::claim} {}
+  explicit Closing(const Record& stored) : Closing(stored.at.next()) {}
+  /// Resumes the closing that had this position().
+  explicit Closing(Position position) : record_{position, Record::Kind::claim} {}
 
   /// Returns the request whose answer on_answer() expects.
   [[nodiscard]] Request request() const;
   [[nodiscard]] Outcome on_answer(const Answer& answer);
+  [[nodiscard]] Position position() const { return record_.at; }
   /// Returns the folder of the log below the location.
   [[nodiscard]] std::string folder() const;
 

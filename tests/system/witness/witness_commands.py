@@ -203,6 +203,20 @@ def moves() -> None:
                 wait_for_closed_logs(3)
 
 
+def closing_after_restart() -> None:
+    """Both nodes restart before the store of a removed witness is available again."""
+    with pair_and_proxy(tls=False) as (pair, proxy):
+        pair.shell(f"{ADD} {pair.s3(proxy.store, proxy.url)}", "is ready")
+        with proxy.faulty(Faults(down=True)):
+            pair.shell(f"{WITNESS} remove", "may still be open")
+            pair.shell("relevo cluster stop --all; relevo cluster start --all --wait")
+            pair.shell("relevo report /tmp/pending; tar xOf /tmp/pending.tar.bz2; stat -c %a /var/lib/relevo/witness-closing-*", "600")
+        wait_until("the log is closed", lambda: any(b" claim 0 " in record for record in proxy.store.snapshot().values()), 30, 0.5)
+        for node in NODES:
+            pair.shell("timeout 30 sh -c 'while ls /var/lib/relevo/witness-closing-*; do sleep 1; done'", node=node)
+        pair.check_no_credential_is_stored()
+
+
 def lowered_votes() -> None:
     """nodo1 runs alone during an outage of the store, and stops. nodo2 then claims the vote, and makes a change."""
     with pair_and_proxy(tls=False) as (pair, proxy):
@@ -366,5 +380,5 @@ def mixed() -> None:
             pair.shell(add, "is ready")
 
 
-SCENARIOS = (refusals, unsafe_stores, changes, moves, lowered_votes, azure, stops, recovery, node_changes, fencing, update, mixed)
+SCENARIOS = (refusals, unsafe_stores, changes, moves, closing_after_restart, lowered_votes, azure, stops, recovery, node_changes, fencing, update, mixed)
 main({one.__name__: one for one in SCENARIOS}[sys.argv[1]])
