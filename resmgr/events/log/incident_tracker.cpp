@@ -87,6 +87,9 @@ IncidentTracker::State* IncidentTracker::on_node_fault(const Event& event) {
   if (is_loss || (event.kind == EventClass::fenced && state->observer.empty())) state->lost_nodes.insert(event.node);
   if (is_loss || event.kind == EventClass::fenced) state->awaits_takeover = true;
   if (event.kind == EventClass::fence_requested) state->fence_targets.insert(event.node);
+  // With a witness, the request and the result of a fence can belong to different incidents.
+  if (event.kind == EventClass::fenced && state->observer.empty())
+    for (auto& other : incidents_) other.fence_targets.erase(event.node);
   // The cluster retries a failed fence only if the node is lost.
   if (event.kind == EventClass::fenced || event.kind == EventClass::fence_cancelled ||
       (event.kind == EventClass::fence_failed && !state->lost_nodes.contains(event.node)))
@@ -113,8 +116,11 @@ IncidentTracker::State* IncidentTracker::find_for_operation(const Event& event, 
   const auto has_current_loss = [&](const State& one) {
     return (!one.lost_nodes.empty() || !one.fence_targets.empty()) && is_current(one);
   };
-  if (is_activation)
+  const auto awaits_takeover = [&](const State& one) { return one.awaits_takeover && has_current_loss(one); };
+  if (is_activation) {
+    if (auto* loss = find_newest(event, awaits_takeover)) return loss;
     if (auto* loss = find_newest(event, has_current_loss)) return loss;
+  }
   return find_newest(event, [&](const State& state) {
     return is_current(state) && (state.observer.empty() || is_seen_by(state, event));
   });
@@ -173,8 +179,9 @@ std::string IncidentTracker::add_event(const Entry& entry, const UserMessage& it
         one.nodes.clear();
         one.failure_nodes.clear();
         if (!one.observer.empty()) one.lost_nodes.clear();
+        // The target of a fence can return before its resources are recovered and the fence is recorded.
+        if (one.stage == Stage::recovering && one.fence_targets.empty()) one.stage = Stage::finishing;
       }
-      add_change();
       return {};
     case EventClass::node_shutdown:
       if (!is_node_local_event(entry)) add_change();

@@ -98,8 +98,14 @@ class HistoryAnalyzer {
     if (kind == EventClass::operation_failed) on_failed(item);
     if (kind == EventClass::node_lost || kind == EventClass::fenced) on_node_down(item, kind);
     if (kind == EventClass::fence_cancelled) on_fence_cancelled();
-    if (kind == EventClass::fence_requested)
-      if (auto& requested = recoveries_[incident_][node_].fence_requested_ms; !requested) requested = now();
+    if (kind == EventClass::fence_requested) on_fence_requested();
+  }
+
+  void on_fence_requested() {
+    auto& recovery = recoveries_[incident_][node_];
+    // The cancelled request has caused no downtime, unless its target was lost.
+    if (std::exchange(recovery.is_fence_cancelled, false) && !recovery.loss) recovery.fence_requested_ms.reset();
+    if (!recovery.fence_requested_ms) recovery.fence_requested_ms = now();
   }
 
   void extend_incident(const UserMessage& item, EventClass kind) {

@@ -117,6 +117,35 @@ TEST_CASE("a resource start is not reported as a failover if the fence was cance
             .empty());
 }
 
+TEST_CASE("each fence has its own failover, however long the reboot takes and whatever preceded the request") {
+  History history{at(0, started("n1"))};
+  SECTION("nothing") {}
+  SECTION("a cancelled fence") {
+    history.insert(history.end(), {at(480000, fencing()), at(480100, code::fence_cancelled_no_quorum("n1"))});
+  }
+  SECTION("a finished fence") {
+    history.insert(history.end(),
+                   {at(5000, fencing()), at(5200, code::quorum_lost(msg::witness::undecided()), 0, "n2"),
+                    at(5201, code::node_lost("n1"), 0, "n2"), at(5250, code::quorum_gained("")), at(5300, fenced()),
+                    at(5400, started("n2")), at(9000, joined()), at(9100, stopped("n2")), at(9200, started("n1"))});
+  }
+  history.insert(history.end(),
+                 {at(500000, fencing()), at(500200, code::quorum_lost(msg::witness::undecided()), 0, "n2"),
+                  at(500201, code::node_lost("n1"), 0, "n2"), at(503990, code::quorum_gained("")), at(504000, joined()),
+                  at(504100, started("n2")), at(504110, fenced())});
+  const auto failovers = analyze_history(history, std::chrono::milliseconds(300)).failovers;
+  REQUIRE(!failovers.empty());
+  CHECK(failovers.back().to == "n2");
+  CHECK(failovers.back().phases.total_ms() == 4100);
+}
+
+TEST_CASE("the starts after a node loss do not belong to a pending fence of another node") {
+  const auto incidents = analyze_history({at(0, started("n3")), at(3000, code::node_lost("n3")), at(3500, fencing()),
+                                          at(4000, started("n2"))})
+                             .incidents;
+  CHECK(incidents.at(0).entries == std::vector<std::size_t>{1, 3});
+}
+
 TEST_CASE("a failed start is the cause for the resources that follow it") {
   const History history{
       set_at(0, "web", "target-role"),  at(10, started("n1")),     at(100, failed("start", "n1", "web"), 50),
