@@ -109,10 +109,10 @@ Result<std::vector<std::string>> add_witness(const io::Root& root, const Candida
   if (done) done = check_placement(root, nodes, store, cluster->document);
   if (done) done = test_store(root, nodes, store, cluster->deadline(adds_fencing), candidate.is_new);
   std::optional<State> previous;
-  if (done && candidate.is_new && cluster->config.quorum.device.witness)
-    done = check_may_retire(root).map([&](const State& state) { previous = state; });
   // The peer may have left during the tests. A lone holder would lose its vote with the move.
-  if (previous && previous->is_alone) done = fail(msg::witness_command::needs_both_online(previous->peer));
+  const auto if_alone = [](const std::string& peer) { return Error(msg::witness_command::needs_both_online(peer)); };
+  if (done && candidate.is_new && cluster->config.quorum.device.witness)
+    done = check_may_retire(root, if_alone).map([&](const State& state) { previous = state; });
   if (done && DeferredSignals::received() != 0) done = fail(msg::witness_command::interrupted());
   if (!done) return fail(done.error().kind, msg::witness_command::refused(done.error().reason));
   // The files that are being replaced must not be those of a witness that another command has added meanwhile.

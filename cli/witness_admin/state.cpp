@@ -84,13 +84,13 @@ Status check_node_may_stop(const io::Root& root, const std::string& node) {
   return fail(ErrorKind::no_quorum, msg::witness_command::could_not_claim(remaining, state->obstacle()));
 }
 
-Result<State> check_may_retire(const io::Root& root) {
+Result<State> check_may_retire(const io::Root& root, const std::function<Error(const std::string&)>& if_alone) {
   const auto state = run_check(root);
   if (!state) return fail(msg::witness_command::state_unknown());
+  if (state->is_alone && if_alone) return pass(if_alone(state->peer));
   // Only the witness's state makes the CIB of an unblocked node win the next sync. Each node forgets it with the
   // witness, and the peer may be that node.
-  if (state->awaits_sync && !state->is_alone)
-    return fail(msg::witness_command::not_ready(msg::witness_command::check_incomplete(state->name)));
+  if (state->awaits_sync && !state->is_alone) return fail(msg::witness_command::cibs_not_in_sync());
   if (state->awaits_sync || (state->is_alone && state->name != "holding"))
     return fail(msg::witness_command::removal_needs_sync(state->peer));
   return *state;

@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -38,7 +39,8 @@ Status check_ready(const io::Root& root);
 Status check_node_may_stop(const io::Root& root, const std::string& node = {});
 
 /// Runs a check before the witness is removed or replaced, and returns the state. Errors: changes could then be lost.
-Result<State> check_may_retire(const io::Root& root);
+/// A caller that needs both nodes passes `if_alone`, which returns the error for the name of the offline peer.
+Result<State> check_may_retire(const io::Root& root, const std::function<Error(const std::string&)>& if_alone = {});
 /// Prints a warning if the nodes may have failed to close the log. `state` is from before the removal or the move.
 void warn_if_log_stays_open(const State& state);
 

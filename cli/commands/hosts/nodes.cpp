@@ -182,11 +182,11 @@ int add(const Arguments& args) {
     return hostd::client::print_errors({msg::hosts::node_exists_remove_first(name), ErrorKind::exists});
   if (!text) return hostd::client::print_errors(text.error());
   auto witness = witness_admin::read_state(root);
-  // Without the witness, this node would have one vote of three.
-  if (witness && witness->is_alone && !is_replacement)
-    return print_error({msg::witness_command::growth_needs_peer(witness->peer), ErrorKind::no_quorum});
   if (witness && !is_replacement) {
-    const auto checked = witness_admin::check_may_retire(root);
+    // Without the witness, a lone node would have one vote of three.
+    const auto checked = witness_admin::check_may_retire(root, [](const std::string& peer) {
+      return Error(msg::witness_command::growth_needs_peer(peer), ErrorKind::no_quorum);
+    });
     if (!checked) return print_error(checked.error());
     witness = *checked;
   }
