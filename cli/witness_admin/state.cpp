@@ -88,6 +88,9 @@ Result<State> check_may_retire(const io::Root& root, const std::function<Error(c
   const auto state = run_check(root);
   if (!state) return fail(msg::witness_command::state_unknown());
   if (state->is_alone && if_alone) return pass(if_alone(state->peer));
+  // The peer has left during the check.
+  if (state->is_alone && !state->is_quorate)
+    return fail(ErrorKind::no_quorum, msg::witness_command::removal_needs_quorum(state->quorum_reason));
   // Only the witness's state makes the CIB of an unblocked node win the next sync. Each node forgets it with the
   // witness, and the peer may be that node.
   if (state->awaits_sync && !state->is_alone) return fail(msg::witness_command::cibs_not_in_sync());
@@ -97,7 +100,8 @@ Result<State> check_may_retire(const io::Root& root, const std::function<Error(c
 }
 
 void warn_if_log_stays_open(const State& state) {
-  if (!state.trouble.empty()) print_warning(msg::witness_command::log_left_open(state.location));
+  // A node that is alone runs no check, so it may not have noticed an outage yet.
+  if (!state.trouble.empty() || state.is_alone) print_warning(msg::witness_command::log_left_open(state.location));
 }
 
 void wait_for_claim(const io::Root& root, std::chrono::seconds limit) {

@@ -6,6 +6,7 @@ import contextlib
 import json
 import re
 import sys
+import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
@@ -217,6 +218,23 @@ def closing_after_restart() -> None:
         pair.check_no_credential_is_stored()
 
 
+def lone_removal() -> None:
+    """The peer fails during one removal. The holder then removes the witness at the start of an outage."""
+    with pair_and_proxy(tls=False) as (pair, proxy):
+        pair.shell(f"{ADD} {pair.s3(proxy.store, proxy.url)}", "is ready")
+        power_off = threading.Timer(2, pair.lab.lab, ("power-off", "nodo2"))
+        with proxy.faulty(Faults(hang=True)):
+            power_off.start()
+            pair.shell(f"{WITNESS} remove", "without quorum", succeeds=False)
+            power_off.join()
+        pair.lab.lab("power-on", "nodo2")
+        pair.wait_for("ready")
+        pair.shell("relevo cluster stop", node="nodo2")
+        pair.wait_for("holding", "nodo1")
+        with proxy.faulty(Faults(down=True)):
+            pair.shell(f"{WITNESS} remove", "may still be open")
+
+
 def lowered_votes() -> None:
     """nodo1 runs alone during an outage of the store, and stops. nodo2 then claims the vote, and makes a change."""
     with pair_and_proxy(tls=False) as (pair, proxy):
@@ -380,5 +398,5 @@ def mixed() -> None:
             pair.shell(add, "is ready")
 
 
-SCENARIOS = (refusals, unsafe_stores, changes, moves, closing_after_restart, lowered_votes, azure, stops, recovery, node_changes, fencing, update, mixed)
+SCENARIOS = (refusals, unsafe_stores, changes, moves, closing_after_restart, lone_removal, lowered_votes, azure, stops, recovery, node_changes, fencing, update, mixed)
 main({one.__name__: one for one in SCENARIOS}[sys.argv[1]])
