@@ -248,7 +248,9 @@ int remove(const Arguments& args) {
       print_warning(msg::hosts::removed_node_may_run_resources(name));
     }
     witness_admin::wait_for_claim(root, 60s);
-    const auto witness = witness_admin::read_state(root);
+    auto witness = witness_admin::read_state(root);
+    // If the removed node was online, the store has just been checked.
+    if (witness) witness->is_alone = supervisor::summarize(*ring).members.size() < 2;
     if (const auto done = session::change_everywhere(prefix, *file, *text); !done)
       return hostd::client::print_errors(done.error());
     (void)node_admin::remove_node({.name = name, .force = true, .root = prefix, .checks_fence_delay = false});

@@ -335,7 +335,8 @@ def node_changes() -> None:
         pair.wait_for("ready")
         pair.shell("relevo cluster node add nodo3 addr=172.31.0.13 --start", "witness was removed")
         expect(pair.lab.votes("nodo3") == 3 and "witness" not in "".join(pair.settings()), "three nodes have no witness or credentials")
-        pair.shell(f"relevo cluster node remove nodo3; {add}; relevo cluster node remove nodo2; relevo quorum status", "witness was removed", "Quorate ")
+        output = pair.shell(f"relevo cluster node remove nodo3; {add}; relevo cluster node remove nodo2; relevo quorum status", "witness was removed", "Quorate ")
+        expect("may still be open" not in output, "the removal of an online node causes no warning about the store")
 
 
 def fencing() -> None:
