@@ -76,7 +76,8 @@ void World::call_device(Host& host, RunId id) {
     const bool lies = is_miswired(call);
     const int result = operate_device(host, call);
     on_agent(host, id, until_exit, [=, this, &host] {
-      if (is_recorded) failure_injected_ = true;
+      // A slow call can report the outage of its device after the cluster has settled again.
+      if (is_recorded || (result == exit_failed && !call.target)) failure_injected_ = true;
       if (failure == Failure::after_action) return exit_agent(host, id, exit_failed);
       if (lies && call.action != "on" && call.action != "list")
         record_wrong_off(host, hosts_.at(*call.target), call.action == "status");
