@@ -118,6 +118,11 @@ void Connection::close() {
   lose();
 }
 
+bool Connection::is_disconnected() const {
+  pollfd socket{socket_.get(), POLLRDHUP, 0};
+  return ::poll(&socket, 1, 0) == 1;
+}
+
 void Connection::lose() {
   is_lost_ = true;
   ::shutdown(socket_.get(), SHUT_RDWR);  // The socket is readable from now on.

@@ -36,6 +36,8 @@ class Connection {
   [[nodiscard]] cs_error_t open();
   /// Waits until the daemon has taken all requests, and disconnects. A dispatch in another thread returns.
   void close();
+  /// Returns whether either side has closed the socket. It takes no lock, and reads no event.
+  [[nodiscard]] bool is_disconnected() const;
 
   /// Returns a descriptor that is readable while a callback is pending, and after the connection is lost.
   [[nodiscard]] int descriptor();

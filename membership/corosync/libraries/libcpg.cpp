@@ -5,7 +5,7 @@
 
 #include <algorithm>
 #include <deque>
-#include <set>
+#include <map>
 #include <span>
 #include <utility>
 
@@ -24,13 +24,19 @@ constexpr std::size_t max_read_ahead = std::size_t{512} << 20U;
 /// The groups that the handles of a process have joined. Two handles in one group would look like one member.
 class JoinedGroups {
  public:
-  static bool add(const std::string& group) {
+  static bool add(const std::string& group, const Connection& member) {
     const std::scoped_lock lock(instance().mutex_);
-    return instance().groups_.emplace(::getpid(), group).second;
+    auto& current = instance().groups_[{::getpid(), group}];
+    // A membership ends with its connection, even if the program never finalizes that handle.
+    if (current != nullptr && !current->is_disconnected()) return false;
+    current = &member;
+    return true;
   }
-  static void remove(const std::string& group) {
+  /// Must be called before `member` is destroyed.
+  static void remove(const std::string& group, const Connection& member) {
     const std::scoped_lock lock(instance().mutex_);
-    instance().groups_.erase({::getpid(), group});
+    std::erase_if(instance().groups_,
+                  [&](const auto& entry) { return entry.first.second == group && entry.second == &member; });
   }
 
  private:
@@ -40,7 +46,8 @@ class JoinedGroups {
   }
 
   std::mutex mutex_;
-  std::set<std::pair<pid_t, std::string>> groups_;  ///< a child of fork() is another member
+  /// The key includes the process ID, because a child of fork() is another member.
+  std::map<std::pair<pid_t, std::string>, const Connection*> groups_;
 };
 
 bool is_reserved(std::string_view group) { return group == "resmgr" || group.starts_with("relevo-"); }
@@ -96,7 +103,7 @@ class Cpg : public Connection {
     if (group.empty()) return CS_ERR_INVALID_PARAM;
     if (is_reserved(group)) return CS_ERR_ACCESS;
     const auto requests = lock_requests();
-    if (!group_.empty() || !JoinedGroups::add(group)) return CS_ERR_EXIST;
+    if (!group_.empty() || !JoinedGroups::add(group, *this)) return CS_ERR_EXIST;
     // All nodes switch to the long timers before they see this member.
     auto error = request(Type::join, groups::libcpg_group);
     if (error == CS_OK) {
@@ -106,7 +113,7 @@ class Cpg : public Connection {
     if (error == CS_OK)
       group_ = group;
     else
-      JoinedGroups::remove(group);
+      JoinedGroups::remove(group, *this);
     return error;
   }
 
@@ -114,7 +121,7 @@ class Cpg : public Connection {
     const auto requests = lock_requests();
     if (group_.empty() || group != group_) return CS_ERR_NOT_EXIST;
     const auto error = request(Type::leave, group);
-    JoinedGroups::remove(std::exchange(group_, {}));
+    JoinedGroups::remove(std::exchange(group_, {}), *this);
     return error == CS_OK ? request(Type::leave, groups::libcpg_group) : error;
   }
 
@@ -144,7 +151,7 @@ class Cpg : public Connection {
   /// Called after close().
   void forget_group() {
     const auto requests = lock_requests();
-    JoinedGroups::remove(std::exchange(group_, {}));
+    JoinedGroups::remove(std::exchange(group_, {}), *this);
   }
 
  private:
