@@ -7,6 +7,7 @@
 #include <set>
 
 #include "cli/doctor/storage.hpp"
+#include "cli/import/pacemaker/boot_settings.hpp"
 #include "cli/import/pacemaker/placement.hpp"
 #include "cli/import/pacemaker/sbd_checks.hpp"
 #include "cli/import/pacemaker/secret_files.hpp"
@@ -145,6 +146,7 @@ Findings preflight_migration() {
     add(out, check_sbd(input->config, input->cib, sbd_admin::local_host_name(), inspect_sbd()));
   }
   add(out, check_host(processes));
+  add(out, check_other_starters());
   add(out, check_dlm(input->cib, "pcs"));
   add(out, check_agents(input->cib, [](const auto& standard, const auto& provider, const auto& type) {
         const auto installed = metadata::types(standard, provider);

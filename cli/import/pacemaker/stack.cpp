@@ -8,6 +8,7 @@
 #include <cerrno>
 #include <filesystem>
 
+#include "cli/import/pacemaker/boot_settings.hpp"
 #include "cli/import/pacemaker/secret_files.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
@@ -23,11 +24,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string property_of(const std::string& unit, const std::string& property) {
-  const auto value = run_tool("systemctl", {"show", "--value", "--property=" + property, unit});
-  return value ? std::string(trim(*value)) : std::string();
-}
-
 /// Makes hacluster the owner of a file, because Pacemaker reads the CIB as that user.
 Status chown_to_hacluster(const std::string& path) {
   const auto* user = ::getpwnam("hacluster");
@@ -39,6 +35,11 @@ Status chown_to_hacluster(const std::string& path) {
 }
 
 }  // namespace
+
+std::string property_of(const std::string& unit, const std::string& property) {
+  const auto value = run_tool("systemctl", {"show", "--value", "--property=" + property, unit});
+  return value ? std::string(trim(*value)) : std::string();
+}
 
 const Stack& pacemaker_stack() {
   static const Stack stack{"Pacemaker", "/usr/sbin", "corosync.service", "pacemaker.service",
@@ -61,7 +62,7 @@ Status check_installed(const Stack& stack) {
   if (!is_relevo && (error || program == fs::canonical(io::installation().tool, error)))
     return fail(ErrorKind::not_found, msg::migrate::pacemaker_not_installed());
   for (const auto& unit : {stack.membership_unit, stack.manager_unit})
-    if (property_of(unit, "LoadState") != "loaded")
+    if (property_of(unit, "LoadState") != "loaded" && !was_masked(unit))
       return fail(ErrorKind::not_found, msg::migrate::unit_missing(unit, stack.name));
   return {};
 }

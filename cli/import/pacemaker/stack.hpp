@@ -32,6 +32,8 @@ Result<cib::Document> read_cib(const Stack& stack);
 /// be running.
 Status write_cib(const Stack& stack, const cib::Document& document);
 
+/// Returns a property of a systemd unit, or an empty string if it cannot be read.
+[[nodiscard]] std::string property_of(const std::string& unit, const std::string& property);
 /// Returns whether a unit is in any state other than inactive or failed. A unit that is starting or stopping counts.
 [[nodiscard]] bool is_active(const std::string& unit);
 /// Returns whether either unit of the stack is active.

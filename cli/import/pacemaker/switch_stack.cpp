@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <set>
 
+#include "cli/import/pacemaker/boot_settings.hpp"
 #include "cli/import/pacemaker/interruptible_wait.hpp"
 #include "cli/import/pacemaker/placement.hpp"
 #include "cli/import/pacemaker/sbd_checks.hpp"
@@ -97,7 +98,6 @@ class StackSwitcher {
   Status wait_until_all_ready();
   Status enter_maintenance();
   Status copy_cib_file();
-  /// Enables the new stack at boot if the old one was enabled, and stops the old stack.
   Status stop_old_stack();
   /// With SBD, waits until the old membership daemon can stop without causing a reset of another node.
   Status prevent_self_fencing();
@@ -231,11 +231,7 @@ Status StackSwitcher::restore_fencing() {
 }
 
 Status StackSwitcher::stop_old_stack() {
-  const auto &from = direction_.from, &to = direction_.to;
-  if (is_enabled(from))
-    for (const auto& [verb, stack] : {std::pair{"enable", &to}, {"disable", &from}})
-      if (const auto done = run_tool("systemctl", {verb, stack->membership_unit, stack->manager_unit}); !done)
-        return pass(done.error());
+  const auto& from = direction_.from;
   if (auto safe = prevent_self_fencing(); !safe) return safe;
   if (const auto requested = run_tool("systemctl", {"--no-block", "stop", from.manager_unit, from.membership_unit});
       !requested)
@@ -361,11 +357,15 @@ Status StackSwitcher::run() {
   mark_started();
   if (!is_stack_running(direction_.from) && !is_stack_running(direction_.to))
     if (auto copied = copy_cib_file(); !copied) return copied;
+  const bool is_rollback = &direction_.to == &pacemaker_stack();
+  if (auto unmasked = is_rollback ? unmask_pacemaker() : Status(); !unmasked) return unmasked;
+  if (auto moved = move_boot_setting(direction_.to); !moved) return moved;
   if (is_stack_running(direction_.from)) {
     if (auto left = stop_old_stack(); !left) return left;
     say("{} has stopped on this node", direction_.from.name);
   }
-  if (&direction_.to == &relevo_stack() && !is_stack_running(direction_.to))
+  if (auto masked = is_rollback ? Status() : mask_pacemaker(); !masked) return masked;
+  if (!is_rollback && !is_stack_running(direction_.to))
     if (auto written = adapt_corosync_conf(); !written) return written;
   if (auto joined = start_new_stack(); !joined) return joined;
   if (auto found = wait_for_resources(); !found) return found;
@@ -374,7 +374,7 @@ Status StackSwitcher::run() {
   warn_of_differences();
   std::error_code ignored;
   std::filesystem::remove(saved_cib_path_, ignored);
-  return {};
+  return is_rollback ? finish_rollback() : Status();
 }
 
 }  // namespace

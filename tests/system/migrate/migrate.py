@@ -10,6 +10,7 @@ from labkit import expect, main, wait_until
 from oldcluster import NEW, OLD, OldCluster, finish, need_peers, read_until
 
 SECRET_FILES = "/var/lib/pacemaker/lrm/secrets/dummy"
+TIMER = "pacemaker.timer"
 
 
 def stands_alone(bed):
@@ -97,11 +98,21 @@ def moves(bed, words, units, former):
     with bed.pinged():
         bed.on_all(words)
     expect(bed.states(units) == {"active"} and bed.states(former) == {"inactive"}, f"{units} run on both, {former} do not")
-    expect(bed.script("nodo2", f"systemctl is-enabled {units} {former}", check=False).split() == ["enabled"] * 2 + ["disabled"] * 2, "the same at the next boot")
+    expect(bed.script("nodo2", f"systemctl is-enabled {units} {former}", check=False).split() == ["enabled"] * 2 + ["masked" if former == OLD else "disabled"] * 2, "the same at the next boot")
+    timer = bed.script("nodo1", f"systemctl is-enabled {units} {TIMER}; systemctl is-active {TIMER}", check=False).split()
+    expected = ["disabled", "disabled", "enabled", "active"] if units == OLD else ["enabled", "enabled", "disabled", "inactive"]
+    expect(timer == expected, f"a node that starts Pacemaker from a timer starts the current stack at boot: {timer}")
     bed.script(home, f"test -d /proc/{process.strip()}")
     expect(bed.script(home, "cat /run/worker.pid") == process and bed.owner() == owner, "the address and the process are where they were")
     cib = bed.script("nodo1", "cibadmin --query" if units == OLD else "relevo cibadmin --query")
     expect("maintenance" not in cib and "relevo-migrate" not in cib, "maintenance mode is over")
+
+
+def start_from_timer(bed: OldCluster) -> None:
+    """Delays the start of Pacemaker on one node, as the guides of cloud providers recommend."""
+    bed.script("nodo1", f"""set -e; printf '[Timer]\\nOnActiveSec=1h\\n[Install]\\nWantedBy=timers.target\\n' > /etc/systemd/system/{TIMER}
+        systemctl disable {OLD}; systemctl enable --now {TIMER}""")
+    expect(f"{TIMER} starts Pacemaker" in bed.script("nodo1", "relevo migrate check", check=False), "the check names the timer")
 
 
 def add_secret(bed: OldCluster) -> None:
@@ -144,6 +155,7 @@ def test():
         is_given_up(bed)
         is_taken_back(bed)
         add_secret(bed)
+        start_from_timer(bed)
         moves(bed, "go", NEW, OLD)
         secret_is_imported(bed)
         moves(bed, "back", OLD, NEW)
