@@ -120,7 +120,12 @@ Status SystemdManager::stop_resmgr(const StopWaiter& wait) {
   return fail(ErrorKind::timeout, msg::supervisor::units_stop_timed_out());
 }
 
-Status SystemdManager::set_enabled(bool enabled) { return systemctl_both_units({enabled ? "enable" : "disable"}); }
+Status SystemdManager::set_enabled(bool enabled) {
+  // A marker from the time before the units were installed would make relevo-hostd start a disabled cluster.
+  return systemctl_both_units({enabled ? "enable" : "disable"}).and_then([this] {
+    return BuiltinManager(root_).set_enabled(false);
+  });
+}
 
 bool SystemdManager::is_enabled() const {
   return hostd_starts_cluster(root_) ||

@@ -28,7 +28,21 @@ Provides: {provides}
 %package -n pacemaker
 Summary: Stands for Pacemaker
 AutoReq: no
+Requires: pacemaker-libs, corosync >= 3.1.1
 %description -n pacemaker
+%package -n corosync
+Summary: Stands for Corosync
+Version: 3.1.8
+%description -n corosync
+%package -n pacemaker-libs
+Summary: Stands for Pacemaker's libraries
+Provides: libstonithd.so.26()(64bit)
+Conflicts: sbd < 1.5.0, pcs < 0.11
+%description -n pacemaker-libs
+%package -n dlm
+Summary: Stands for DLM
+Requires: libstonithd.so.26()(64bit), corosync >= 3.1.0
+%description -n dlm
 %install
 cd %buildroot
 for file in etc/sysconfig/sbd usr/sbin/crm_mon usr/lib/ocf/resource.d/pacemaker/SysInfo; do install -D /dev/null $file; done
@@ -38,6 +52,9 @@ printf '[Service]\\nExecStart=/bin/true\\n' > usr/lib/systemd/system/pacemaker.s
 systemctl daemon-reload
 systemctl disable --now pacemaker.service
 %files
+%files -n corosync
+%files -n pacemaker-libs
+%files -n dlm
 %files -n pacemaker
 %config(noreplace) /etc/sysconfig/sbd
 /usr/sbin/crm_mon
@@ -122,6 +139,7 @@ def check_life_cycle(name: str, publisher: Publisher, bed: Bed) -> None:
         pcs resource describe ocf:pacemaker:ping; pcs resource describe ocf:pacemaker:attribute""")
     if manager.os_release:
         expect("=7" in shell("cat /etc/sysconfig/sbd"), "the settings of SBD are kept")
+        shell("rpm --query dlm pacemaker-libs")
         expect(shell("rpm --query --whatprovides pcs corosync pacemaker").count("relevo-compat") == 3, "relevo-compat provides the replaced packages")
 
     expect(publisher.publish(build_next_version(publisher.directory)) == "", "a second version is published")

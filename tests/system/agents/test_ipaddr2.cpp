@@ -146,7 +146,7 @@ TEST_CASE("IPaddr2: a wrong parameter is named, and a stop with wrong parameters
        "length in cidr_netmask"},
       {{{"ip", "10.9.0.9"}, {"lvs_support", "true"}},
        6,
-       "lvs_support=true requires the IPaddr2 agent from the resource-agents package. Install that package on every "
+       "lvs_support=true requires the standard IPaddr2 agent. Install the package resource-agents (on Ubuntu, resource-agents-base and resource-agents-extra) on every "
        "node"},
       {{{"ip", "10.9.0.9"}, {"arp_count", "many"}},
        2,

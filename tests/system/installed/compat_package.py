@@ -91,6 +91,16 @@ def check_agent(bed: Bed) -> None:
     expect(not shell(bed, f"systemctl stop relevo-resmgrd; {daemon} || true"), "a stop of relevo-resmgrd stops the daemon")
 
 
+def check_boot_setting(bed: Bed) -> None:
+    units = "corosync pacemaker relevo-membershipd relevo-resmgrd"
+    commands = ["pcs cluster {}", *(f"systemctl {{}} {unit}" for unit in units.split())]
+    for enabling, disabling in zip(commands, [*commands[1:], commands[0]]):
+        for command, verb in ((enabling, "enable"), (disabling, "disable")):
+            states = shell(bed, f"{command.format(verb)} >/dev/null 2>&1; systemctl is-enabled {units} || true").split()
+            expect(states == [f"{verb}d"] * 4, f"'{command.format(verb)}' changes all four units: {states}")
+    shell(bed, "pcs cluster enable")
+
+
 def test() -> None:
     need_systemd()
     for program, package in (("dh", "debhelper"), ("dlm_controld", "dlm-controld"), ("corosync-notifyd", "corosync-notifyd")):
@@ -104,9 +114,13 @@ def test() -> None:
         expect(all(loaded_library(bed, name) == f"/usr/lib/relevo/corosync/{name}" for name in libraries), "the loader picks Relevo's libraries")
         check_units(bed, install)
         check_agent(bed)
+        check_boot_setting(bed)
         shell(bed, "dpkg --force-depends --remove relevo-compat; test -e /etc/ld.so.conf.d/00-relevo-compat.conf")
         expect("relevo" not in shell(bed, "ldconfig -p") and [loaded_library(bed, name) for name in libraries[:4]] == originals,
                "after the removal of relevo-compat, the loader picks Corosync's libraries")
+        links = shell(bed, "ls /etc/systemd/system/multi-user.target.wants").split()
+        expect("relevo-resmgrd.service" in links and not {"corosync.service", "pacemaker.service", "pcsd.service"} & set(links),
+               "Relevo stays enabled, and a later installation of Pacemaker would not be")
 
 
 if __name__ == "__main__":
