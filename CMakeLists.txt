@@ -52,6 +52,6 @@ add_custom_target(relevo_demo DEPENDS relevo-demo relevo-membershipd relevo-resm
 add_custom_target(relevo_commands DEPENDS relevo agent_heartbeat_IPaddr2 agent_heartbeat_Dummy agent_pacemaker_Dummy
   agent_relevo_healthcheck agent_relevo_tracker)
 add_custom_target(relevo_programs DEPENDS relevo_commands relevo-membershipd relevo-resmgrd relevo-arbiter relevo-hostd relevo-client
-  relevo-witness relevo_corosync_libraries hook_hetzner hook_digitalocean)
+  relevo-witness relevo-metrics relevo_corosync_libraries hook_hetzner hook_digitalocean)
 
 include(packaging/install.cmake)

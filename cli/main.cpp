@@ -24,6 +24,7 @@
 #include "cli/commands/mon/console.hpp"
 #include "cli/commands/quorum/quorum.hpp"
 #include "cli/commands/report/report.hpp"
+#include "cli/commands/run/run.hpp"
 #include "cli/commands/secret/secret.hpp"
 #include "cli/commands/service/lifecycle.hpp"
 #include "cli/commands/service/logs.hpp"
@@ -213,6 +214,7 @@ std::vector<CommandGroup> command_groups() {
         pcs_command("node", "Put nodes in standby or maintenance mode, and set node attributes"),
         {"cluster", "Create, start, stop and administer the cluster",
          [](const Args& args) { return run_cluster(args, false); }},
+        run::command(),
         {"mon", "Open the terminal dashboard (acts as crm_mon if given options or piped)", live_view}}},
       {"Cluster configuration",
        {pcs_command("config", "Show, back up or restore the configuration"),

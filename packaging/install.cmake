@@ -3,7 +3,7 @@
 include(GNUInstallDirs)
 
 install(TARGETS relevo RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
-set(daemons relevo-membershipd relevo-resmgrd relevo-arbiter relevo-hostd relevo-witness)
+set(daemons relevo-membershipd relevo-resmgrd relevo-arbiter relevo-hostd relevo-witness relevo-metrics)
 install(TARGETS ${daemons} RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(TARGETS agent_heartbeat_IPaddr2 agent_heartbeat_Dummy RUNTIME DESTINATION lib/relevo/ocf/resource.d/heartbeat)
 install(TARGETS agent_pacemaker_Dummy RUNTIME DESTINATION lib/relevo/ocf/resource.d/pacemaker)
@@ -39,6 +39,7 @@ install(DIRECTORY ${CMAKE_SOURCE_DIR}/packaging/monitoring DESTINATION ${CMAKE_I
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs/guide DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(FILES ${CMAKE_SOURCE_DIR}/docs/client-library.md DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/packaging/ansible ${CMAKE_SOURCE_DIR}/packaging/cloud-init DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
+install(DIRECTORY ${CMAKE_SOURCE_DIR}/packaging/container DESTINATION ${CMAKE_INSTALL_DOCDIR}/examples)
 
 # The manual pages and the completion scripts are the output of the programs, which may be for another processor.
 list(JOIN CMAKE_CROSSCOMPILING_EMULATOR " " emulator)

@@ -31,7 +31,7 @@ foreach(shell IN ITEMS bash:bash-completion/completions/relevo fish:fish/vendor_
 endforeach()
 
 # Generate the manual pages from the --help output of the programs.
-set(daemons relevo-membershipd relevo-resmgrd relevo-hostd relevo-arbiter relevo-witness)
+set(daemons relevo-membershipd relevo-resmgrd relevo-hostd relevo-arbiter relevo-witness relevo-metrics)
 list(TRANSFORM daemons PREPEND "${root}/${sbindir}/" OUTPUT_VARIABLE programs)
 set(write_page python3 "${units}/../manual_page.py" "${root}/share/man")
 execute_process(COMMAND ${write_page} 1 "${root}/${bindir}/relevo" COMMAND_ERROR_IS_FATAL ANY)

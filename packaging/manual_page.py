@@ -19,6 +19,7 @@ NOTES = {
     "relevo-hostd": "The web UI is at https://HOST:2224/manage. To change the port or address, edit /etc/relevo/hostd.conf. "
                     "See hostd-conf.md in the manual.",
     "relevo-witness": "The cluster starts this program when it needs it. See witness.md in the manual.",
+    "relevo-metrics": "The command 'relevo run' starts this program. See run.md in the manual.",
     "relevo-arbiter": "Run the arbiter on a host that is not a cluster node. To connect a cluster to it, see arbiter.md in the manual.",
 }
 COMPATIBLE_TOOL_NOTE = "This command is part of Relevo. It is a link to relevo(1), and is compatible with the tool of the same name."

@@ -17,8 +17,8 @@ bool is_member(const cib::Document& document, std::string_view id) {
   return cib::read_membership(xml::child(document.section("status"), "node_state", id)).is_member;
 }
 
-/// Returns the edit that removes a node from the configuration and from the status section.
-/// Errors: not_found; invalid if the node is still a member; failed if it may be running resources.
+}  // namespace
+
 Result<cib::Edit> node_removal(const session::Session& session, const std::string& name) {
   const auto nodes = cluster_nodes(session);
   const auto found = std::find_if(nodes.begin(), nodes.end(), [&](const Node& node) { return node.name == name; });
@@ -35,8 +35,6 @@ Result<cib::Edit> node_removal(const session::Session& session, const std::strin
   }
   return removal;
 }
-
-}  // namespace
 
 std::vector<Node> cluster_nodes(const session::Session& session) {
   const auto& document = session.document();

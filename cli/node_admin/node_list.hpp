@@ -20,6 +20,10 @@ struct Node {
 /// Prints the ID, the name and the membership state of each node. `root` is the value of --root.
 int list_nodes(const std::string& root);
 
+/// Returns the edit that removes a node from the configuration and from the status section.
+/// Errors: not_found; invalid if the node is still a member; failed if it may be running resources.
+Result<cib::Edit> node_removal(const session::Session& session, const std::string& name);
+
 /// The parameters of remove_node().
 struct RemoveNodeRequest {
   std::string name{};

@@ -52,7 +52,8 @@ bool is_final(std::size_t daemon, int exit_code) { return exit_code == 0 || (dae
 
 class Supervisor {
  public:
-  Supervisor(io::Root root, bool stop) : root_(std::move(root)), stop_at_once_(stop) {}
+  Supervisor(io::Root root, bool stop, bool is_attached)
+      : root_(std::move(root)), stop_at_once_(stop), is_attached_(is_attached) {}
 
   int run() {
     block_signals();
@@ -130,7 +131,7 @@ class Supervisor {
   }
 
   void start(std::size_t i) {
-    const auto log = open_log(log_file(root_, i));
+    const auto log = is_attached_ ? io::Fd() : open_log(log_file(root_, i));
     const auto pid = start_daemon(i, log.valid() ? log.get() : io::inherited_descriptor);
     auto& slot = slots_[i];
     slot.started = Clock::now();
@@ -168,7 +169,7 @@ class Supervisor {
   /// A second process waits for this one's lock. The kernel gives it free however this one ends, and the file says
   /// whether that was in order.
   void keep_stand_in() {
-    if (stand_in_ != 0 || Clock::now() < stand_in_due_) return;
+    if (is_attached_ || stand_in_ != 0 || Clock::now() < stand_in_due_) return;
     stand_in_due_ = Clock::now() + std::chrono::seconds(5);
     const io::Program program{.path = io::installation().tool,
                               .name = "relevo",
@@ -346,6 +347,7 @@ class Supervisor {
 
   io::Root root_;
   bool stop_at_once_;
+  bool is_attached_;  ///< the parent process takes the output, and restarts a supervisor that has died
   Running running_, saved_;
   std::array<Slot, 2> slots_{};
   NotifySocket notices_;
@@ -371,7 +373,8 @@ int supervise(const Arguments& args) {
     return print_error({msg::supervisor::already_running(), ErrorKind::exists});
   if (stand_in && !io::file_exists(supervisor_file(root))) return exit_ok;  // it ended in order
   ::prctl(PR_SET_NAME, "relevo-super");
-  return Supervisor(root, args.has("stop")).run();
+  if (args.has("attached")) ::prctl(PR_SET_PDEATHSIG, SIGTERM);
+  return Supervisor(root, args.has("stop"), args.has("attached")).run();
 }
 
 }  // namespace
@@ -388,6 +391,7 @@ Command supervise_command() {
                  Usage("[--root DIR]", 0, 0, "Run the cluster daemons of this node, and restart them if they fail.",
                        {root_option,
                         {"--stand-in", "Wait, and supervise the daemons if the running supervisor process fails"},
+                        {"--attached", "Write no log files, and stop the daemons when the parent process exits"},
                         {"--stop", "Stop cluster daemons that are running without a supervisor process"}}));
 }
 

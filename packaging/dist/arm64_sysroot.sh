@@ -4,7 +4,7 @@
 # usage: arm64_sysroot.sh DIRECTORY
 set -eu
 directory=$1
-libraries=$("$(dirname "$0")/../dependencies.sh" list build | grep -e '-dev$' | tr '\n' ,)
+libraries=$("$(dirname "$0")/../dependencies.sh" list build | grep -e '-dev$' | tr '\n' ,)dash,  # the shell is for the container image
 # The stamp has the list, so that a new build dependency causes a new download.
 [ "$(cat "$directory/packages" 2>/dev/null)" != "$libraries" ] || exit 0
 rm -rf "$directory"

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Wraps the portable programs of one architecture as an archive, deb packages and RPM packages. `make dist` runs it.
+# Wraps the portable programs of one architecture as an archive, a container image, deb packages and RPM packages. `make dist` runs it.
 #
 # usage: make_packages.sh amd64|arm64 OUTPUT_DIRECTORY
 set -eu
@@ -30,6 +30,11 @@ make_archive() {
   tar --create --gzip --sort=name --owner=0 --group=0 --numeric-owner --file "$work/$name.tar.gz" --directory "$work" "$name"
 }
 
+make_image() {
+  if [ "$architecture" = arm64 ]; then system=$source/build/sysroot-arm64; else system=/; fi
+  python3 -B packaging/dist/make_image.py "$work/relevo-$version-linux-$architecture" "$system" "$version" "$work/relevo-$version-image-$architecture.tgz"
+}
+
 make_debs() (
   mkdir "$work/deb"
   cp -r packaging/debian "$work/deb"
@@ -50,9 +55,10 @@ make_rpms() {
 rm -rf "$work"
 mkdir "$work"
 make_archive
+make_image
 make_debs
 make_rpms
-cp "$work"/*.tar.gz "$work"/*.deb "$work"/rpm/RPMS/*/*.rpm "$build/third-party.txt" "$output"
+cp "$work"/*.tar.gz "$work"/*.tgz "$work"/*.deb "$work"/rpm/RPMS/*/*.rpm "$build/third-party.txt" "$output"
 cp "$work/required-libraries.txt" "$output/required-libraries-$architecture.txt"
 cd "$output"
-sha256sum -- *.tar.gz *.deb *.rpm *.txt > SHA256SUMS
+sha256sum -- *.tar.gz *.tgz *.deb *.rpm *.txt > SHA256SUMS

@@ -68,7 +68,8 @@ Requires:       %{name} = %{version}-%{release}, %{name}-hostd = %{version}-%{re
 # Pacemaker's agents need this package. Without the entry, dnf would remove it together with Pacemaker.
 Recommends:     resource-agents
 Recommends:     logrotate
-Provides:       corosync = 3.1.7, pacemaker = 2.1.5, pacemaker-cli = 2.1.5, pcs = 0.11.5, sbd
+# Each needs a version. pacemaker-libs, which DLM requires, conflicts with old versions, and no version matches them all.
+Provides:       corosync = 3.1.7, pacemaker = 2.1.5, pacemaker-cli = 2.1.5, pcs = 0.11.5, sbd = 1.5.2
 # With Obsoletes, an ordinary update would replace a running Pacemaker.
 Conflicts:      corosync, pacemaker, pacemaker-cli, pcs, sbd, corosync-qdevice, pcs-snmp
 
@@ -164,9 +165,12 @@ for directory in etc usr; do
 done
 rm -rf %{kept_files}
 cp %{compat_units}/*.service %{unit_directory} || :
-%{setup_host} directories || :
+%{setup_host} directories compat-units || :
 /sbin/ldconfig || :
 %reload_units
+
+%preun compat
+[ "$1" != 0 ] || %{setup_host} remove-compat-units || :
 
 %postun compat
 /sbin/ldconfig || :
@@ -182,6 +186,7 @@ cp %{compat_units}/*.service %{unit_directory} || :
 %dir %{_localstatedir}/log/relevo
 %{_bindir}/relevo
 %{_sbindir}/relevo-membershipd
+%{_sbindir}/relevo-metrics
 %{_sbindir}/relevo-resmgrd
 %{_sbindir}/relevo-witness
 %{_exec_prefix}/lib/relevo
@@ -199,6 +204,7 @@ cp %{compat_units}/*.service %{unit_directory} || :
 %{_mandir}/man1/relevo.1*
 %{_mandir}/man5/cluster.conf.5*
 %{_mandir}/man8/relevo-membershipd.8*
+%{_mandir}/man8/relevo-metrics.8*
 %{_mandir}/man8/relevo-resmgrd.8*
 %{_mandir}/man8/relevo-witness.8*
 

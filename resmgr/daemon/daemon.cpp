@@ -336,7 +336,9 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   claims_ = std::make_unique<AddressAnnouncer>(loop_, runner_->state_folder());
   lease_guard_ = std::make_unique<LeaseGuard>(native_ipaddr2(), runner_->state_folder());
   lease_guard_->set_cut_off_rule({cut_off_rule_, root_.membership_socket()});
-  const LeaseKeeperOptions lease_options{.record_folder = runner_->state_folder(), .guard = lease_guard_.get()};
+  LeaseKeeperOptions lease_options{.record_folder = runner_->state_folder(), .guard = lease_guard_.get()};
+  // `relevo run` sets this, because killing a container also kills the guard.
+  if (std::getenv("RELEVO_SHORT_LIFETIMES") != nullptr) lease_options.guarded_margin = 1;
   auto keeper_options = lease_options;
   // A partition that runs some resources without quorum stops the others in their order. That can take longer than the
   // guard waits, and a failure could ban the address from this node.

@@ -28,9 +28,6 @@ constexpr std::size_t many_leases = 64;
 /// An agent that is asked while its look is under way has answered for the time before.
 constexpr auto stranded_again = std::chrono::seconds(5);
 
-/// With a guard, the kernel's lifetime is up to this much longer than the lease, and changes once in that time.
-/// It still ends the lease if the guard is killed or frozen together with this process. Unit: s.
-constexpr std::uint32_t guarded_margin = 6;
 /// The delay of the first round after a start. The address cannot be restored before that round has seen it.
 constexpr auto first_round_delay = std::chrono::milliseconds(100);
 constexpr auto restoration_retry = std::chrono::milliseconds(20);
@@ -236,7 +233,7 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
       if (steady) {
         // The kernel rounds up the lifetimes that it lists.
         const std::chrono::seconds lifetime(wanted.value_or(address.valid_lft - 1));
-        steady->until = std::min(steady->until, start + std::min(lifetime - steady->lease, std::chrono::seconds(guarded_margin)));
+        steady->until = std::min(steady->until, start + std::min(lifetime - steady->lease, std::chrono::seconds(options.guarded_margin)));
       }
       is_changed = is_changed || wanted;
       if (wanted || is_guarded) restorer.note_renewal(resource, address, start + record.lease + extension);
@@ -322,7 +319,7 @@ struct LeaseKeeper::Impl : std::enable_shared_from_this<LeaseKeeper::Impl> {
     const auto& [resource, record, address] = renewal;
     const bool endless = address.valid_lft == net::forever;
     if (is_unmanaged(resource)) return endless ? std::nullopt : std::optional(net::forever);
-    const auto lease = lease_seconds(record) + (is_guarded ? guarded_margin : 0);
+    const auto lease = lease_seconds(record) + (is_guarded ? options.guarded_margin : 0);
     if (endless) return unmanaged ? std::optional(lease) : std::nullopt;
     if (address.valid_lft > lease) return lease;
     if (is_guarded) return is_any_due ? std::optional(lease) : std::nullopt;

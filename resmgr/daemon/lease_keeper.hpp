@@ -21,6 +21,9 @@ struct LeaseKeeperOptions {
   std::string record_folder;  ///< AgentRunner::state_folder()
   Duration period = std::chrono::milliseconds(800);
   LeaseGuard* guard = nullptr;  ///< without a guard, each renewal changes the lifetime in the kernel
+  /// With a guard, the kernel's lifetime is up to this much longer than the lease, and changes once in that time.
+  /// It still ends the lease if the guard is killed or frozen together with this process. Unit: s.
+  std::uint32_t guarded_margin = 6;
   /// Returns whether the guard may have removed the address of this resource. Its loss is then not reported.
   std::function<bool(const std::string& resource)> is_given_up{};
 };

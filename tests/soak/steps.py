@@ -114,6 +114,7 @@ STEPS = [
     Step("dist.packages", "make dist"),
     *(Step(f"dist.{manager}", f"python3 tests/platforms/repositories.py {manager}") for manager in ("apt", "dnf", "zypper", "lint")),
     *(Step(f"dist.{system}", f"python3 tests/platforms/minimal_systems.py {system}") for system in ("debian12", "debian13", "el9", "el10")),
+    Step("dist.image", "tests/system/containers/run {build} docker ../run/image.py build/dist"),
     Step("dist.arm64_units", "tests/platforms/arm64_unit_tests"),
     *(Step(f"dist.guest_{kind}", f"python3 tests/guests/portable.py {kind}") for kind in ("arm64", "selinux")),
 

@@ -6,7 +6,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "cli/hostd/api/resmgr_connection.hpp"
+#include "cli/hostd/core/resmgr_connection.hpp"
 #include "cli/hostd/api/response_channel.hpp"
 #include "common/io/loop.hpp"
 

@@ -12,7 +12,7 @@
 #include "cli/hostd/api/authenticator.hpp"
 #include "cli/hostd/api/change_request.hpp"
 #include "cli/hostd/api/events.hpp"
-#include "cli/hostd/api/resmgr_connection.hpp"
+#include "cli/hostd/core/resmgr_connection.hpp"
 #include "cli/hostd/api/response_channel.hpp"
 #include "cli/hostd/api/state_publisher.hpp"
 #include "cli/hostd/api/state_serializer.hpp"

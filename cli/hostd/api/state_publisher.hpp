@@ -13,7 +13,7 @@
 
 #include "cli/hostd/api/authenticator.hpp"
 #include "cli/hostd/api/events.hpp"
-#include "cli/hostd/api/resmgr_connection.hpp"
+#include "cli/hostd/core/resmgr_connection.hpp"
 #include "cli/hostd/api/resmgr_subscription.hpp"
 #include "cli/hostd/api/response_channel.hpp"
 #include "cli/hostd/api/state_serializer.hpp"

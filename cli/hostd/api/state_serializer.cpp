@@ -35,12 +35,6 @@ Result<config::ClusterConfig> configuration_in(const io::Root& root) {
 
 }  // namespace
 
-Duration detection_time(const io::Root& root) {
-  const auto config = configuration_in(root);
-  // The timeout runs from the last heartbeat, which on average was sent half an interval before the failure.
-  return config ? config->totem.link_timeout - config->totem.heartbeat / 2 : Duration{};
-}
-
 Result<ParsedSnapshot> parse_snapshot(const resmgr::Snapshot& snapshot) {
   ParsedSnapshot parsed{snapshot, {}};
   auto document = cib::Document::parse(parsed.snapshot.cib);

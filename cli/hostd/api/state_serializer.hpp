@@ -8,6 +8,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
+#include "cli/hostd/core/detection_time.hpp"
 #include "cli/hostd/api/downtime.hpp"
 #include "common/io/root.hpp"
 #include "resmgr/client/client.hpp"
@@ -26,9 +27,6 @@ struct ParsedSnapshot {
 };
 /// Parses the CIB of a snapshot.
 Result<ParsedSnapshot> parse_snapshot(const resmgr::Snapshot& snapshot);
-
-/// Returns the average time from a node failure to its detection, based on the timers in the local configuration.
-[[nodiscard]] Duration detection_time(const io::Root& root);
 
 /// Serializes the cluster state, and caches the parsed history and the failover forecast. Not thread-safe.
 class StateSerializer {

@@ -1,2 +1,3 @@
 relevo_library(cli_hostd_core SHELL DEPS relevo_cli_hostd_protocol relevo_common_base relevo_common_io
+  relevo_cli_supervisor relevo_cli_support relevo_common_sbd_io relevo_membership_client relevo_resmgr_client
   nlohmann_json::nlohmann_json PkgConfig::SODIUM)

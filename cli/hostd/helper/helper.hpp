@@ -12,7 +12,7 @@
 #include "cli/hostd/helper/coordinated_stop.hpp"
 #include "cli/hostd/helper/doctor_runner.hpp"
 #include "cli/hostd/helper/history_requests.hpp"
-#include "cli/hostd/helper/host_metrics.hpp"
+#include "cli/hostd/core/host_metrics.hpp"
 #include "cli/hostd/helper/report_jobs.hpp"
 #include "cli/hostd/helper/staging.hpp"
 #include "cli/hostd/protocol/handlers.hpp"

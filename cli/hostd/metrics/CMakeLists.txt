@@ -1,5 +1,3 @@
 relevo_library(cli_hostd_metrics SHELL DEPS relevo_cli_hostd_api relevo_cli_hostd_core relevo_cli_hostd_daemon
-  relevo_cli_hostd_helper relevo_cli_hostd_metrics_render relevo_common_base relevo_common_io relevo_common_io_http
-  relevo_common_io_tls relevo_common_log relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_events_log
-  relevo_resmgr_status nlohmann_json::nlohmann_json)
-target_compile_definitions(relevo_cli_hostd_metrics PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")
+  relevo_cli_hostd_helper relevo_cli_hostd_metrics_endpoints relevo_common_base relevo_common_io relevo_common_io_http
+  relevo_common_io_tls relevo_common_log relevo_resmgr_client nlohmann_json::nlohmann_json)

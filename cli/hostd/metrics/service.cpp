@@ -4,8 +4,8 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/hostd/daemon/api_tokens.hpp"
+#include "cli/hostd/metrics/endpoints/routes.hpp"
 #include "cli/hostd/protocol/metrics_address.hpp"
-#include "common/io/http/head.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/metrics.hpp"
 #include "resmgr/client/protocol.hpp"
@@ -15,14 +15,15 @@ namespace {
 
 constexpr Duration listen_retry_interval = 5s;
 
-io::HttpResponse word_response(unsigned status, std::string_view word, io::HttpHeaders headers = {}) {
-  headers.insert(headers.end(), {{"content-type", "text/plain"}, {"cache-control", "no-store"}});
-  return {status, std::move(headers), fmt::format("{}\n", word)};
-}
-
-io::HttpResponse health_response(model::Health health) {
-  const unsigned status = health == model::Health::ok ? 200 : health == model::Health::unknown ? 404 : 503;
-  return word_response(status, model::health_word(health));
+Sources sources_of(Host& host) {
+  return {[&host](const auto& done) {
+            host.helper().request(ops.collect_metrics, {}, [done](Reply reply) { done(std::move(reply.body)); });
+          },
+          [&host](const auto& done) { host.read_history(done); },
+          [&host]() -> std::optional<WallTime> {
+            const auto info = io::read_certificate(host.certificate().current().certificate);
+            return info ? std::optional(info->expires_at) : std::nullopt;
+          }};
 }
 
 }  // namespace
@@ -30,7 +31,7 @@ io::HttpResponse health_response(model::Health health) {
 Service::Service(DaemonServices services, Host& host)
     : services_(std::move(services)),
       host_(host),
-      collector_(services_.loop, services_.root, host),
+      collector_(services_.loop, services_.root, sources_of(host)),
       health_(services_.loop, services_.root.resmgr_socket()),
       retry_timer_(services_.loop) {
   add_handlers();
@@ -85,17 +86,7 @@ void Service::apply_settings() {
 }
 
 void Service::handle(const io::HttpRequest& request, const io::HttpExchange& exchange) {
-  constexpr std::string_view health_prefix = "/health/";
-  const auto path = io::path_of_target(request.target);
-  const bool is_health = path.starts_with(health_prefix);
-  if (!is_health && path != "/metrics") return exchange.answer(health_response(model::Health::unknown));
-  // OPTIONS is the default method of HAProxy's checks.
-  if (request.method != "GET" && request.method != "HEAD" && !(is_health && request.method == "OPTIONS"))
-    return exchange.answer(
-        word_response(405, "unsupported", {{"allow", is_health ? "GET, HEAD, OPTIONS" : "GET, HEAD"}}));
-  if (is_health)
-    return health_.check(path.substr(health_prefix.size()),
-                         [exchange](model::Health health) { exchange.answer(health_response(health)); });
+  if (answer_unless_scrape(request, exchange, health_)) return;
   // While this host was down, the metrics may have been restricted or a token may have been revoked.
   host_.replicator().after_initial_sync([this, request, exchange, settings = settings_] {
     if (settings == settings_) serve_metrics(request, exchange);
@@ -109,10 +100,7 @@ void Service::serve_metrics(const io::HttpRequest& request, const io::HttpExchan
       return exchange.answer(word_response(429, "throttled", {{"retry-after", std::to_string(wait)}}));
     if (!check.token) return exchange.answer(word_response(401, "unauthorized", {{"www-authenticate", "Bearer"}}));
   }
-  collector_.scrape([exchange](const std::string& text) {
-    if (exchange.is_disconnected()) return;
-    exchange.answer({200, {{"content-type", "text/plain; version=0.0.4; charset=utf-8"}}, text});
-  });
+  answer_scrape(exchange, collector_);
 }
 
 }  // namespace relevo::cli::hostd::metrics

@@ -10,9 +10,9 @@
 
 #include "cli/hostd/daemon/host.hpp"
 #include "cli/hostd/daemon/web_ui.hpp"
-#include "cli/hostd/metrics/collector.hpp"
-#include "cli/hostd/metrics/health_checker.hpp"
-#include "cli/hostd/metrics/listener.hpp"
+#include "cli/hostd/metrics/endpoints/collector.hpp"
+#include "cli/hostd/metrics/endpoints/health_checker.hpp"
+#include "cli/hostd/metrics/endpoints/listener.hpp"
 
 namespace relevo::cli::hostd::metrics {
 

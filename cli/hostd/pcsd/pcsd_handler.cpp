@@ -302,7 +302,7 @@ void PcsdHandler::remove_nodes(const std::vector<std::string>& names, const Resp
 }
 
 void PcsdHandler::get_node_status(const Respond& respond) {
-  if (!resmgr_) resmgr_ = std::make_unique<api::ResmgrConnection>(services_.loop, services_.root.resmgr_socket());
+  if (!resmgr_) resmgr_ = std::make_unique<ResmgrConnection>(services_.loop, services_.root.resmgr_socket());
   resmgr_->snapshot(5s, [this, respond](Result<resmgr::Snapshot> snapshot) {
     const auto flags = std::make_shared<json>(node_flags(nullptr));
     if (!snapshot) return respond(json_response(*flags));

@@ -6,7 +6,7 @@
 #include <memory>
 #include <string>
 
-#include "cli/hostd/api/resmgr_connection.hpp"
+#include "cli/hostd/core/resmgr_connection.hpp"
 #include "cli/hostd/daemon/web_ui.hpp"
 #include "cli/hostd/pcsd/routes.hpp"
 #include "cli/hostd/settings/settings.hpp"
@@ -54,7 +54,7 @@ class PcsdHandler {
   const HelperCall call_helper_;
   LiveSettings settings_;
   log::RateLimit disabled_log_limit_{std::chrono::minutes(10)};  ///< limits the log messages about the disabled API
-  std::unique_ptr<api::ResmgrConnection> resmgr_;                ///< created at the first request for the node status
+  std::unique_ptr<ResmgrConnection> resmgr_;                ///< created at the first request for the node status
 };
 
 }  // namespace relevo::cli::hostd::pcsd

@@ -1,5 +1,5 @@
 relevo_library(cli_import_keepalived SHELL DEPS relevo_cli_cluster_admin relevo_cli_hostd_client
   relevo_cli_hostd_settings relevo_cli_reports relevo_cli_session relevo_cli_supervisor relevo_cli_support
   relevo_common_base relevo_common_config relevo_common_config_edit relevo_common_io relevo_common_xml relevo_resmgr_cib
-  relevo_common_net relevo_common_script_scan
+  relevo_cli_run_file relevo_common_net relevo_common_script_scan
   relevo_resmgr_edit relevo_resmgr_edit_vip relevo_resmgr_model relevo_resmgr_status nlohmann_json::nlohmann_json)

@@ -19,6 +19,7 @@
 #include "cli/import/keepalived/node_address.hpp"
 #include "cli/import/keepalived/node_matching.hpp"
 #include "cli/import/keepalived/plan.hpp"
+#include "cli/import/keepalived/run_file_export.hpp"
 #include "cli/import/keepalived/script_inspection.hpp"
 #include "cli/import/keepalived/timers.hpp"
 #include "cli/session/session.hpp"
@@ -32,6 +33,7 @@
 #include "common/io/root.hpp"
 #include "common/message/codes/import_checks.hpp"
 #include "common/message/codes/keepalived.hpp"
+#include "common/message/codes/run.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/priorities.hpp"
 #include "resmgr/model/vip_score.hpp"
@@ -214,6 +216,29 @@ int apply_and_invite(session::Session& session, ImportPlan plan, const ImportOpt
   return code;
 }
 
+/// Writes the file of `relevo run`. It neither reads nor changes a cluster. Returns the exit code.
+int write_run_file(const Arguments& args, std::vector<NodeFile> servers, const std::vector<ConfigSource>& sources) {
+  for (const auto* option : {"plan", "json", "checks-decide", "take-over", "file"})
+    if (args.has(option)) return print_usage_error(msg::run::option_conflict(option));
+  if (const auto named = assign_node_names(servers, sources.size() == 1); !named)
+    return print_usage_error(named.error().reason);
+  auto plan = make_plan(std::move(servers), true);
+  if (!plan.services.empty()) plan.findings.add(inspect_scripts(plan, sources));
+  if (plan.findings.has_errors()) {
+    for (const auto& line : plan_lines(plan)) print_line(line);
+    return print_error(Error(msg::keepalived::files_have_errors()));
+  }
+  const auto path = args.value("run-file");
+  if (io::file_exists(path)) return print_error({msg::run::run_file_exists(path), ErrorKind::exists});
+  const auto converted = to_run_file(plan, args.values("address"));
+  if (!converted) return print_error(converted.error());
+  if (const auto written = io::write_file_durably(path, run_file::format(converted->file), 0644); !written)
+    return print_error(written.error());
+  for (const auto& warning : converted->warnings) print_warning(warning);
+  say("Wrote {}. Copy it to every host, together with a key in the file 'authkey' beside it.", path);
+  return exit_ok;
+}
+
 int import_keepalived(const Arguments& args) {
   ImportOptions settings;
   settings.dry_run = args.has("plan");
@@ -236,6 +261,8 @@ int import_keepalived(const Arguments& args) {
     servers.push_back({argument.node, {}});
   }
   read_files(sources, servers);
+  if (args.has("run-file")) return write_run_file(args, std::move(servers), sources);
+  if (args.has("address")) return print_usage_error(msg::run::address_needs_run_file());
   auto session = session::Session::open(settings.target);
   // True if this host has no cluster yet, or if an earlier attempt to create one was interrupted.
   const bool is_new = (session ? session->live() && cluster_admin::has_cluster_config()
@@ -330,6 +357,8 @@ int import_main(const std::vector<std::string>& args) {
                {"--json", "Print the result as JSON"},
                {"--checks-decide", "Fail over to a healthy node when a check fails, regardless of priorities"},
                {"--take-over", "Stop keepalived on all nodes, and take over its virtual IPs"},
+               {"--run-file FILE", "Write a file for 'relevo run' instead of changing a cluster"},
+               repeatable_option("--address NODE=IP", "Set the address of a node in that file (default: unicast_src_ip)"),
                {"-f, --file CIB", "Change this CIB file instead of the running cluster"}}),
         import_keepalived, {args.begin() + (wants_help ? 0 : 1), args.end()});
   return print_usage_error(msg::keepalived::source_format_required(), verbatim(example_command));

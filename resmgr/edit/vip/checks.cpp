@@ -242,6 +242,10 @@ void set_checks(Draft& draft, const std::string& id, const std::vector<std::stri
   update_block(draft, tracker, "meta_attributes", {exemption});
 }
 
+bool has_check_constraint(const cib::Document& document, const std::string& id) {
+  return !xml::child(document.section("constraints"), "rsc_location", check_constraint_id(id)).empty();
+}
+
 void add_check_constraint(Draft& draft, const std::string& id) {
   auto location = element(draft.section("constraints"), "rsc_location", check_constraint_id(id));
   xml::set_attribute(location, "rsc", id);

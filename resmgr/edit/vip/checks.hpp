@@ -34,6 +34,8 @@ void detach_imported_address(Draft& draft, const std::string& instance, const st
 void remove_imported_instance(Draft& draft, const std::string& id);
 /// Replaces the health checks of a primitive or group. An empty list removes the checks and their location rule.
 void set_checks(Draft& draft, const std::string& id, const std::vector<std::string>& scripts);
+/// Returns whether the resource has the rule of add_check_constraint().
+[[nodiscard]] bool has_check_constraint(const cib::Document& document, const std::string& id);
 /// Adds the location rule that places the resource by the results of its checks.
 /// Call it after all nodes have published a result. Otherwise the address would move to the first node that does.
 void add_check_constraint(Draft& draft, const std::string& id);

@@ -277,6 +277,7 @@ void TrackerProcess::update_attribute(const std::string& name) {
   else
     spec.arguments.emplace_back("--delete");
   spec.environment = environment();
+  if (const char* root = std::getenv("RELEVO_ROOT")) spec.environment["RELEVO_ROOT"] = root;
   spec.timeout = update_timeout;
   update.child = io::Child::run(loop_, spec, [this, name](const io::ChildResult& result) {
     auto& done = updates_[name];

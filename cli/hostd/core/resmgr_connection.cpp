@@ -1,12 +1,12 @@
 // Matches the replies of the resource manager to pending requests.
-#include "cli/hostd/api/resmgr_connection.hpp"
+#include "cli/hostd/core/resmgr_connection.hpp"
 
 #include <nlohmann/json.hpp>
 
 #include "common/message/codes/api.hpp"
 #include "resmgr/client/protocol.hpp"
 
-namespace relevo::cli::hostd::api {
+namespace relevo::cli::hostd {
 
 using nlohmann::json;
 
@@ -65,4 +65,4 @@ void ResmgrConnection::snapshot(Duration limit, std::function<void(Result<resmgr
   });
 }
 
-}  // namespace relevo::cli::hostd::api
+}  // namespace relevo::cli::hostd

@@ -1,5 +1,5 @@
 // Opens the port, and sets the limits for its anonymous clients.
-#include "cli/hostd/metrics/listener.hpp"
+#include "cli/hostd/metrics/endpoints/listener.hpp"
 
 #include "common/io/http/plain.hpp"
 

@@ -1,14 +1,15 @@
 // Sends the requests of a collection in parallel. Parsing and rendering must not delay the health checks, so they
 // do not run on the event loop.
-#include "cli/hostd/metrics/collector.hpp"
+#include "cli/hostd/metrics/endpoints/collector.hpp"
 
 #include <algorithm>
 #include <ctime>
 
 #include <nlohmann/json.hpp>
 
-#include "cli/hostd/api/state_serializer.hpp"
+#include "cli/hostd/core/detection_time.hpp"
 #include "cli/hostd/metrics/render/render.hpp"
+#include "cli/hostd/protocol/reply.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
@@ -71,10 +72,10 @@ struct Collector::Collection {
   std::string cib_text, history_text, rendered;
 };
 
-Collector::Collector(io::Loop& loop, io::Root root, Host& host)
+Collector::Collector(io::Loop& loop, io::Root root, Sources sources)
     : loop_(loop),
       root_(std::move(root)),
-      host_(host),
+      sources_(std::move(sources)),
       resmgr_(loop, root_.resmgr_socket()),
       start_timer_(loop),
       forecast_(std::make_shared<Forecast>()) {
@@ -98,21 +99,19 @@ void Collector::collect() {
   collection->began = loop_.now();
   collection->scrape.version = RELEVO_VERSION;
   collection->scrape.now = io::local_now();
-  if (const auto info = io::read_certificate(host_.certificate().current().certificate))
-    collection->scrape.certificate_expiry = info->expires_at;
+  if (sources_.certificate_expiry) collection->scrape.certificate_expiry = sources_.certificate_expiry();
   resmgr_.request({{"op", "statistics"}}, snapshot_timeout, [this, collection](Result<nlohmann::json> reply) {
     // After any other error, the resource manager may be of an earlier release, which can still send the CIB.
     if (!reply && reply.error().kind == ErrorKind::timeout) return on_part(collection);
     collection->scrape.statistics = reply ? std::move(*reply) : nlohmann::json::object();
     collect_cib(collection);
   });
-  const auto on_host = [this, collection](Reply reply) {
-    collection->scrape.host = std::move(reply.body);
+  sources_.host_metrics([this, collection](nlohmann::json reply) {
+    collection->scrape.host = std::move(reply);
     collection->scrape.host_time = loop_.now() - collection->began;
     on_part(collection);
-  };
-  host_.helper().request(ops.collect_metrics, {}, on_host);
-  host_.read_history([this, collection](std::string text) {
+  });
+  sources_.history([this, collection](std::string text) {
     collection->history_text = std::move(text);
     on_part(collection);
   });
@@ -141,7 +140,7 @@ void Collector::on_part(const std::shared_ptr<Collection>& collection) {
     auto& scrape = collection->scrape;
     if (collection->history_text != history->counted_text) {
       history->counted_text = std::move(collection->history_text);
-      history->counters.update(events::decode(history->counted_text), api::detection_time(root));
+      history->counters.update(events::decode(history->counted_text), detection_time(root));
     }
     scrape.events = history->counters.counts();
     const auto cib_hash = std::hash<std::string>{}(collection->cib_text);

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/hostd/api/resmgr_connection.hpp"
+#include "cli/hostd/core/resmgr_connection.hpp"
 #include "resmgr/model/health.hpp"
 
 namespace relevo::cli::hostd::metrics {
@@ -25,7 +25,7 @@ class HealthChecker {
   void send();
 
   io::Loop& loop_;
-  api::ResmgrConnection resmgr_;
+  ResmgrConnection resmgr_;
   io::Timer send_timer_;
   Instant next_send_;
   std::vector<std::string> paths_;

@@ -1,5 +1,5 @@
 // Sends batches of checks, and passes each result to its callback.
-#include "cli/hostd/metrics/health_checker.hpp"
+#include "cli/hostd/metrics/endpoints/health_checker.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -12,7 +12,7 @@
 #include "common/io/unix_socket.hpp"
 #include "resmgr/client/client.hpp"
 
-namespace relevo::cli::hostd::api {
+namespace relevo::cli::hostd {
 
 /// Sends asynchronous requests to the resource manager. Connects when a request needs it.
 class ResmgrConnection {
@@ -48,4 +48,4 @@ class ResmgrConnection {
   std::uint64_t last_id_ = 0;
 };
 
-}  // namespace relevo::cli::hostd::api
+}  // namespace relevo::cli::hostd

@@ -3,20 +3,30 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
-#include "cli/hostd/api/resmgr_connection.hpp"
-#include "cli/hostd/daemon/host.hpp"
+#include <nlohmann/json_fwd.hpp>
+
+#include "cli/hostd/core/resmgr_connection.hpp"
+#include "common/io/root.hpp"
 
 namespace relevo::cli::hostd::metrics {
+
+/// The inputs of a scrape that do not come from the resource manager.
+struct Sources {
+  std::function<void(std::function<void(nlohmann::json)>)> host_metrics;  ///< the reply of HostMetrics
+  std::function<void(std::function<void(std::string)>)> history;          ///< the end of the event history
+  std::function<std::optional<WallTime>()> certificate_expiry{};          ///< empty without a web UI
+};
 
 /// Runs one collection at a time. Scrapes that arrive in the meantime share the next one.
 class Collector {
  public:
   using Done = std::function<void(const std::string& text)>;
 
-  Collector(io::Loop& loop, io::Root root, Host& host);
+  Collector(io::Loop& loop, io::Root root, Sources sources);
 
   /// Calls `done` with metrics that were collected after this call.
   void scrape(Done done);
@@ -37,8 +47,8 @@ class Collector {
 
   io::Loop& loop_;
   io::Root root_;
-  Host& host_;
-  api::ResmgrConnection resmgr_;
+  Sources sources_;
+  ResmgrConnection resmgr_;
   resmgr::Snapshot snapshot_;  ///< the last one that was fetched
   io::Timer start_timer_;
   Instant next_start_;

@@ -1,5 +1,5 @@
 // Asks the membership daemon for its reports, and then reads the headers of the SBD devices.
-#include "cli/hostd/helper/host_metrics.hpp"
+#include "cli/hostd/core/host_metrics.hpp"
 
 #include <sys/stat.h>
 #include <unistd.h>

@@ -1,0 +1,2 @@
+relevo_program(relevo-metrics SOURCES main.cpp DEPS relevo_cli_hostd_metrics_endpoints relevo_common_args relevo_common_log
+  relevo_common_version relevo_resmgr_events_log_file nlohmann_json::nlohmann_json)

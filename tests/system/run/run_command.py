@@ -1,0 +1,211 @@
+"""Tests `relevo run` in a lab. Each node runs as the first process of a PID namespace, with only the network capabilities.
+
+usage: run_command.py SCENARIO
+"""
+import contextlib
+import json
+import os
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+from labkit import RELEVO, VIP, Lab, Ownership, expect, main, run, wait_until
+
+FILE, SECOND = "/etc/run/run.yaml", "172.31.0.101"
+CONTAINER = "unshare --pid --fork --mount-proc setpriv --bounding-set=-all,+net_admin,+net_raw".split()
+PROCESS = "relevo-run"  # distinguishes the command from `relevo lab exec`
+IN_EFFECT = "is in effect"
+CHECKED = {"address": f"{VIP}/16", "prefer": ["nodo1", "nodo2", "nodo3"], "checks": "file /tmp/healthy"}
+
+
+class Host:
+    def __init__(self, lab: Lab, name: str, directory: str) -> None:
+        self.lab, self.name, self.log = lab, name, Path(directory) / name
+        self.process: subprocess.Popen[bytes] | None = None
+        self.seen = 0
+        self.shell("mkdir /etc/run; printf '%064d' 7 > /etc/run/authkey; touch /tmp/healthy")
+
+    def shell(self, line: str) -> str:
+        return str(self.lab.sh(self.name, "sh", "-ec", f"export RELEVO_ROOT=/var/lib/relevo-run; exec 2>&1; {line}"))
+
+    def write(self, nodes: Sequence[int], *addresses: object) -> None:
+        text = json.dumps({"relevo": 1, "nodes": {f"nodo{n}": f"172.31.0.1{n}" for n in nodes}, "addresses": addresses})
+        self.shell(f"echo '{text}' > {FILE}")
+
+    def start(self) -> None:
+        with self.log.open("ab") as log:
+            self.seen = log.tell()
+            self.process = subprocess.Popen([RELEVO, "lab", "exec", "--name", self.lab.name, self.name, "--", *CONTAINER,
+                                             "bash", "-c", f"exec -a {PROCESS} relevo run --config {FILE}"], stdout=log, stdin=subprocess.DEVNULL)
+
+    def send(self, number: int) -> None:
+        self.seen = self.log.stat().st_size
+        os.kill(self.lab.pid_of(self.name, PROCESS), number)
+
+    def stop(self, number: int = signal.SIGTERM) -> int:
+        assert self.process is not None
+        self.send(number)
+        return self.process.wait(60)
+
+    def wait_for(self, text: str) -> None:
+        wait_until(f"{self.name} logs '{text}'", lambda: text.encode() in self.log.read_bytes()[self.seen:], 60)
+        print(f"ok   {self.name} logs '{text}'", flush=True)
+
+    def reload(self, text: str) -> None:
+        self.send(signal.SIGHUP)
+        self.wait_for(text)
+
+    def wait_for_check_results(self, nodes: int) -> None:
+        wait_until("the nodes publish their results", lambda: self.shell("relevo cibadmin --query").count(f'name="vip-address-{VIP}"') == nodes, 60, 0.3)
+
+    def get(self, path: str) -> str:
+        return self.shell(f"curl --silent --noproxy '*' http://127.0.0.1:9664{path} || true")
+
+
+@contextlib.contextmanager
+def hosts_of(count: int) -> Iterator[tuple[Lab, list[Host]]]:
+    with tempfile.TemporaryDirectory() as directory, Lab(nodes=count, bare=True) as lab:
+        hosts = [Host(lab, name, directory) for name in lab.nodes()]
+        try:
+            yield lab, hosts
+        except BaseException:
+            for host in hosts:
+                print(f"--- {host.name}", *(host.log.read_text().splitlines()[-50:] if host.log.exists() else ()), sep="\n")
+            raise
+
+
+def start_all(hosts: list[Host], *addresses: object) -> None:
+    for host in hosts:
+        host.write(range(1, len(hosts) + 1), *addresses)
+        host.start()
+    for host in hosts:
+        host.wait_for(IN_EFFECT)
+
+
+def failover() -> None:
+    with hosts_of(3) as (lab, hosts):
+        first, second, _ = hosts
+        start_all(hosts, {**CHECKED, "address": [f"{VIP}/16", SECOND]})
+        first.wait_for_check_results(3)
+        lab.wait_owner("nodo1")
+        wait_until("the node reports its address", lambda: first.get(f"/health/resource/address-{VIP}") == "ok\n")
+        expect(second.get(f"/health/resource/address-{VIP}") == "unavailable\n" and "relevo_" in second.get("/metrics"), "each node serves health and metrics")
+        with Ownership(lab) as address:
+            first.shell("rm /tmp/healthy")
+            lab.wait_owner("nodo2")
+            lab.wait_owner("nodo2", address=SECOND)
+            first.shell("touch /tmp/healthy")
+            lab.wait_owner("nodo1")
+            expect(first.stop() == 0 and lab.owners() == ["nodo2"], "SIGTERM hands the address over")
+            first.start()
+            lab.wait_owner("nodo1")
+            expect(address.longest_overlap() == 0, "a failed check, a stop and a failback cause no overlap")
+            first.stop(signal.SIGKILL)
+            lab.wait_owner("nodo2")
+            print(f"     the overlap after the kill took {address.longest_overlap():.1f} s")
+        first.start()
+        lab.wait_owner("nodo1")
+        first.stop(signal.SIGKILL)
+        is_left = VIP in lab.addresses("nodo1")
+        first.start()
+        first.wait_for(f"removed {VIP}" if is_left else IN_EFFECT)
+        first.wait_for(IN_EFFECT)
+        lab.wait_owner("nodo1")
+        lab.lab("power-off", "nodo1")
+        lab.wait_owner("nodo2")
+        lab.wait_owner("nodo2", address=SECOND)
+
+
+def reloads() -> None:
+    with hosts_of(2) as (lab, hosts):
+        start_all(hosts, f"{VIP}/16")
+        wait_until("the cluster has had quorum", lambda: all("cluster_uuid" in host.shell("cat $RELEVO_ROOT/etc/relevo/cluster.conf") for host in hosts))
+        owner = lab.wait_one_owner()
+        active, passive = hosts if owner == "nodo1" else reversed(hosts)
+        changed = ({"address": f"{VIP}/16", "checks": "file /tmp/healthy"}, {"address": SECOND, "prefer": owner})
+        with Ownership(lab) as address:
+            active.shell(f"echo 'adresses: []' >> {FILE}")
+            active.reload("nothing has changed")
+            active.write((1, 2, 3, 4), *changed)
+            active.reload("one node at a time")
+            active.write((1, 2), *changed)
+            active.shell("echo >> /etc/run/authkey")
+            active.reload("authkey has changed")
+            active.shell("truncate --size=64 /etc/run/authkey")
+            active.reload(f"the same file is loaded on {passive.name}")
+            expect(not lab.owners(SECOND), "one node alone does not change the configuration")
+            passive.write((1, 2), *changed)
+            passive.reload(IN_EFFECT)
+            lab.wait_owner(owner, address=SECOND)
+            wait_until("the check takes effect", lambda: f"{VIP}-checks" in active.shell("relevo cibadmin --query"))
+            passive.stop()
+            active.write((1, 2), changed[0])
+            active.reload(IN_EFFECT)
+            wait_until("the second address is removed", lambda: not lab.owners(SECOND))
+            passive.start()
+            passive.wait_for("has replaced this file")
+            expect({(node, gained) for _, node, gained in address.events} == {(owner, True)}, "the unchanged address has not moved")
+        active.stop()
+        lab.wait_owner(passive.name)
+        time.sleep(3)
+        expect(not lab.owners(SECOND), "the earlier file does not return when its node is alone")
+        active.shell(f"echo '[' > {FILE}")
+        active.start()
+        active.wait_for("the file was not loaded")
+        active.wait_for("in sync with 2 of 2")
+        passive.stop()
+        lab.wait_owner(active.name)
+
+
+def node_changes() -> None:
+    """The cluster grows from one node, as that of kubeadm does, and shrinks again."""
+    with hosts_of(3) as (lab, hosts):
+        start_all(hosts[:1], f"{VIP}/16")
+        lab.wait_owner("nodo1")
+        with Ownership(lab) as address:
+            for count in (2, 3):
+                for host in hosts[:count]:
+                    host.write(range(1, count + 1), f"{VIP}/16")
+                hosts[count - 1].start()
+                hosts[count - 1].wait_for("another host holds")
+                time.sleep(6)  # one of two nodes would start its addresses alone by now
+                for host in hosts[:count - 1]:
+                    host.send(signal.SIGHUP)
+                for host in hosts[:count]:
+                    host.wait_for(IN_EFFECT)
+            for host in hosts:
+                host.write((1, 2), f"{VIP}/16")
+            hosts[2].reload("has none of the addresses")
+            hosts[2].stop()
+            for host in hosts[:2]:
+                host.send(signal.SIGHUP)
+            wait_until("the node is removed", lambda: "nodo3" not in hosts[0].shell("relevo crm_node --list; cat $RELEVO_ROOT/etc/relevo/cluster.conf"), 60, 0.5)
+            expect({(node, gained) for _, node, gained in address.events} == {("nodo1", True)}, "the address has stayed on the first node")
+        lab.lab("power-off", "nodo1")
+        lab.wait_owner("nodo2")
+
+
+def keepalived() -> None:
+    with hosts_of(2) as (lab, hosts), tempfile.TemporaryDirectory() as directory:
+        files = []
+        for number in (1, 2):
+            path = Path(directory) / f"{number}.conf"
+            path.write_text(f"vrrp_instance VI {{\n interface eth0\n virtual_router_id 1\n priority {number}00\n virtual_ipaddress {{\n {VIP}/16\n }}\n}}\n")
+            files.append(f"nodo{number}={path}")
+        command = (RELEVO, "import", "keepalived", *files, "--run-file", f"{directory}/run.yaml")
+        expect("--address nodo1=IP" in run(*command, check=False).stderr, "the import asks for the addresses of the nodes")
+        run(*command, "--address", "nodo1=172.31.0.11", "--address", "nodo2=172.31.0.12")
+        for host in hosts:
+            host.shell(f"cat > {FILE} <<'END'\n{Path(directory, 'run.yaml').read_text()}END")
+            host.start()
+        lab.wait_owner("nodo2")
+        hosts[0].wait_for("in sync with 2 of 2")
+        expect(hosts[1].stop() == 0 and lab.owners() == ["nodo1"], "the imported file holds the address by priority")
+
+
+if __name__ == "__main__":
+    main({scenario.__name__: scenario for scenario in (failover, reloads, node_changes, keepalived)}[sys.argv[1]])
