@@ -196,7 +196,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/commands/mon": SHARED,
     "cli/commands/quorum": SHARED,
     "cli/commands/report": SHARED,
-    "cli/commands/run": [*SHARED, "cli/run_file"],
+    "cli/commands/run": [*SHARED, "cli/run_file", "membership/seal"],  # checks key files
     "cli/commands/secret": SHARED,
     "cli/commands/service": SHARED,
     "cli/commands/update": [*SHARED, "cli/update_plan", "cli/hostd/core"],

@@ -26,13 +26,15 @@
 #include "common/log/log.hpp"
 #include "common/message/codes/run.hpp"
 #include "common/net/addresses.hpp"
+#include "membership/seal/authkey.hpp"
+#include "membership/seal/keyring.hpp"
 
 namespace relevo::cli::run {
 namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t min_key_size = 32, max_key_size = 64U << 10, max_state_directory_length = 64;
+constexpr std::size_t max_state_directory_length = 64;
 /// No lease of a virtual IP is longer. An address with a longer lifetime belongs to another program. Unit: s.
 constexpr std::uint32_t longest_lease = 10;
 constexpr std::string_view run_directory_prefix = "relevo-run.";
@@ -109,10 +111,10 @@ Result<Input> read_input(const std::string& path) {
   if (!file) return pass(file.error());
   const auto key_path = (fs::path(path).parent_path() / (file->key_file.empty() ? "authkey" : file->key_file)).string();
   file->key_file = key_path;
-  auto key = io::read_file(key_path, max_key_size);
-  if (!key || key->size() < min_key_size)
-    return fail(ErrorKind::invalid,
-                msg::run::key_unreadable(key ? msg::run::key_too_short(key_path) : key.error().reason));
+  auto key = io::read_file(key_path, seal::max_key_file);
+  const auto usable =
+      key.and_then([&](const auto& content) { return seal::read_key_file(as_bytes(content), key_path); });
+  if (!usable) return fail(ErrorKind::invalid, msg::run::key_unreadable(usable.error().reason));
   return Input{std::move(*file), std::move(*key)};
 }
 
@@ -157,7 +159,7 @@ Result<io::Fd> lock_state_directory(const io::Root& root) {
 bool has_stored_configuration(const io::Root& root) { return io::file_exists(root.cluster_conf()); }
 
 bool is_other_key(const io::Root& root, const std::string& key) {
-  return io::read_file(key_source_path(root), max_key_size).value_or("") != key;
+  return io::read_file(key_source_path(root), seal::max_key_file).value_or("") != key;
 }
 
 Status prepare_node(const io::Root& root, const std::optional<Input>& input) {

@@ -3,6 +3,7 @@
 usage: image.py docker DIRECTORY    the directory has the image for amd64
 """
 import re
+import secrets
 import sys
 import textwrap
 import time
@@ -14,6 +15,7 @@ from labkit import VIP, Lab, Ownership, expect, main, wait_until
 from skips import SOURCE, need_program
 from systemd_lab import shell, write_file
 
+KEY = secrets.token_hex(64)
 API_SERVER = """openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=api -keyout /etc/api.pem -out /etc/api.pem
     systemd-run --unit api openssl s_server -quiet -www -accept 127.0.0.1:6443 -cert /etc/api.pem"""
 
@@ -21,8 +23,8 @@ API_SERVER = """openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -n
 def start_container(lab: Lab, node: str, directory: Path) -> None:
     page = (SOURCE / "docs/guide/run.md").read_text()
     text = textwrap.dedent(re.findall(r"```yaml\n(.*?) *```", page, re.DOTALL)[0]).replace("192.168.1.20/24", f"{VIP}/16")
-    write_file(lab, node, "/etc/relevo/run.yaml", text.replace("192.168.1.", "172.31.0.").replace("node1", "nodo1").replace("node2", "nodo2"))
-    write_file(lab, node, "/etc/relevo/authkey", "7" * 64, "600")
+    write_file(lab, node, "/etc/relevo/run.yaml", text.replace("192.168.1.", "172.31.0.").replace("node1", "nodo1").replace("node2", "nodo2").replace("node3", "nodo3"))
+    write_file(lab, node, "/etc/relevo/authkey", KEY, "600")
     shell(lab, node, "rm -f /etc/systemd/system/docker.service")
     write_file(lab, node, "/etc/systemd/system/docker.service", DOCKER_DAEMON)
     commands = re.findall(r"```sh\n(.*?)```", page, re.DOTALL)[0].replace("docker ", f"{PROGRAM} ")
