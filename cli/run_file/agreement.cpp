@@ -14,7 +14,10 @@ std::string digest_of(const std::string& text) { return model::md5_hex(text).sub
 std::string announcement(const std::string& digest, bool is_new) { return is_new ? digest + "-new" : digest; }
 
 Status check_transition(const config::ClusterConfig& current, const File& file) {
-  if (current.totem.cluster_name != file.name) return fail(msg::run::name_changed(current.totem.cluster_name));
+  if (current.totem.cluster_name != file.name) return fail(msg::run::fixed_key("name", current.totem.cluster_name));
+  // A node that is offline now could never reach the others to learn of the change.
+  if (const auto port = config::port_of_link(current, 0); port != file.port)
+    return fail(msg::run::fixed_key("port", port));
   auto added = file.nodes;
   std::vector<std::string> changed;
   for (const auto& node : current.nodes)

@@ -16,7 +16,7 @@ inline constexpr const char* announcement_attribute = "relevo-run-loaded";
 
 /// Returns the short digest of a shared_text().
 [[nodiscard]] std::string digest_of(const std::string& text);
-/// Names the file of a node. A file is new until it has been in effect, and again after a SIGHUP.
+/// Names the file of a node. A file is new until it has been in effect in the cluster, and again after a SIGHUP.
 [[nodiscard]] std::string announcement(const std::string& digest, bool is_new);
 
 /// What a node knows about its partition.
@@ -26,7 +26,7 @@ struct Partition {
   std::map<std::string, std::string> announcements;  ///< by node
 };
 
-/// Errors: the file renames the cluster, or changes more than one node of `current`.
+/// Errors: the file changes the name, the port, or more than one node of `current`.
 Status check_transition(const config::ClusterConfig& current, const File& file);
 /// Succeeds if the file may be applied now. Errors: what the cluster is waiting for.
 Status check_agreement(const config::ClusterConfig& current, const File& file, const Partition& partition);

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <set>
 
+#include "cli/run_file/agreement.hpp"
+#include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/elements.hpp"
@@ -14,7 +16,8 @@ namespace {
 
 namespace vip = edit::vip;
 
-constexpr const char *record_set = "relevo-run", *record_name = "relevo-run-file";
+constexpr const char *record_set = "relevo-run", *record_name = "relevo-run-file", *history_name = "relevo-run-earlier";
+constexpr std::size_t max_earlier_files = 64;
 constexpr int preference_step = 100;
 
 edit::NewResource resource_of(const std::string& address, const AddressGroup& group) {
@@ -29,6 +32,11 @@ std::set<std::string> ids_of(const File& file) {
   for (const auto& group : file.groups)
     for (const auto& address : group.addresses) ids.insert(resource_of(address, group).id);
   return ids;
+}
+
+std::string recorded_value(const cib::Document& document, const char* name) {
+  const auto set = xml::child(document.section("crm_config"), "cluster_property_set", record_set);
+  return std::string(xml::attribute_or(set.find_child_by_attribute("nvpair", "name", name), "value"));
 }
 
 void set_property(edit::Draft& draft, const std::string& set_id, const std::string& name, const std::string& value) {
@@ -112,9 +120,10 @@ std::string cluster_conf_text(const File& file, const std::string& uuid, std::ui
                             file.nodes.size() == 2 ? "  two_node: 1\n" : "");
 }
 
-std::string agreed_text(const cib::Document& document) {
-  const auto set = xml::child(document.section("crm_config"), "cluster_property_set", record_set);
-  return std::string(xml::attribute_or(set.find_child_by_attribute("nvpair", "name", record_name), "value"));
+std::string agreed_text(const cib::Document& document) { return recorded_value(document, record_name); }
+
+bool was_replaced(const cib::Document& document, const std::string& digest) {
+  return std::ranges::count(words(recorded_value(document, history_name)), digest) != 0;
 }
 
 std::optional<File> agreed_file(const cib::Document& document) {
@@ -143,7 +152,13 @@ void write_file(edit::Draft& draft, const File& file) {
   for (const auto& id : obsolete) vip::remove_by_id(draft.section("constraints"), id);
   // The cluster stops a deleted address as an orphan.
   for (const auto& id : removed) vip::remove_by_id(draft.section("resources"), id);
-  set_property(draft, record_set, record_name, shared_text(file));
+  const auto old_text = agreed_text(draft.document()), text = shared_text(file);
+  if (!old_text.empty() && old_text != text) {
+    auto earlier = words(digest_of(old_text) + " " + recorded_value(draft.document(), history_name));
+    earlier.resize(std::min(earlier.size(), max_earlier_files));
+    set_property(draft, record_set, history_name, join(earlier, " "));
+  }
+  set_property(draft, record_set, record_name, text);
 }
 
 std::vector<std::string> addresses_without_check_rule(const cib::Document& document, const File& file) {

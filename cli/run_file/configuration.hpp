@@ -15,6 +15,8 @@ namespace relevo::cli::run_file {
 
 /// Returns the shared_text() of the last agreed file, or an empty string.
 [[nodiscard]] std::string agreed_text(const cib::Document& document);
+/// Returns whether a file with this digest was agreed recently, and another one has replaced it.
+[[nodiscard]] bool was_replaced(const cib::Document& document, const std::string& digest);
 /// Returns the last agreed file.
 [[nodiscard]] std::optional<File> agreed_file(const cib::Document& document);
 /// Changes the CIB from the last agreed file to this one. It keeps moves, standby and other resources.

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "cli/cluster_admin/new_cluster.hpp"
+#include "cli/commands/run/node_setup.hpp"
 #include "cli/node_admin/node_list.hpp"
 #include "cli/run_file/agreement.hpp"
 #include "cli/run_file/configuration.hpp"
@@ -12,7 +13,6 @@
 #include "cli/session/node_removal.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/ring.hpp"
-#include "common/io/file.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/run.hpp"
 #include "resmgr/edit/vip/checks.hpp"
@@ -21,25 +21,22 @@
 namespace relevo::cli::run {
 namespace {
 
-constexpr std::chrono::seconds request_timeout{5}, retry_delay{5};
+constexpr std::chrono::seconds request_timeout{5}, retry_delay{5}, probe_interval{1};
 /// A node in standby publishes no results of checks.
 constexpr std::chrono::seconds check_results_timeout{15};
-
-/// The file has the digest of the last file of this node that was in effect.
-std::string applied_digest_path(const io::Root& root) { return root.prefix + "/applied"; }
 
 }  // namespace
 
 FileSync::FileSync(io::Root root, std::optional<run_file::File> file) : root_(std::move(root)) {
   if (!file) return;
   propose(std::move(*file));
-  is_new_ = io::read_file(applied_digest_path(root_)).value_or("") != digest_;
+  was_reloaded_ = false;
 }
 
 void FileSync::propose(run_file::File file) {
   digest_ = run_file::digest_of(run_file::shared_text(file));
   file_ = std::move(file);
-  is_new_ = true;
+  was_reloaded_ = true;
   reported_ = {};
   next_attempt_ = {};
 }
@@ -57,13 +54,15 @@ bool FileSync::poll() {
     agreed_ = run_file::agreed_file(session_->document());
   }
   const bool is_in_effect = file_ && run_file::digest_of(agreed_text_) == digest_;
-  if (is_in_effect && is_new_) is_new_ = !io::write_file_durably(applied_digest_path(root_), digest_, 0600);
+  if (is_in_effect) was_reloaded_ = false;
+  is_new_ = file_ && !is_in_effect && (was_reloaded_ || !run_file::was_replaced(session_->document(), digest_));
   if (is_in_effect) report(Level::notice, msg::run::file_in_effect(digest_));
   if (file_ && !announce()) return true;
   if (Clock::now() < next_attempt_) return false;
   const auto& snapshot = session_->snapshot();
   if (agreed_ && snapshot.quorate && snapshot.dc == snapshot.local_node) {
-    const auto done = update_membership().and_then([this] { return add_check_rules(); });
+    auto done = update_membership();
+    if (auto added = add_check_rules(); done) done = std::move(added);
     const auto failure = done ? UserMessage() : msg::run::change_failed(done.error().reason);
     if (std::exchange(reported_failure_, failure) != failure && !done) log::write(Level::error, failure);
     if (!done) next_attempt_ = Clock::now() + retry_delay;
@@ -71,7 +70,7 @@ bool FileSync::poll() {
   if (file_ && !is_in_effect)
     if (const auto applied = apply_file(); !applied)
       report(Level::warning, msg::run::following_cluster(applied.error().reason));
-  return (is_new_ && !is_in_effect) || rules_missing_since_.has_value();
+  return is_new_ || rules_missing_since_.has_value();
 }
 
 Status FileSync::announce() {
@@ -99,6 +98,11 @@ Status FileSync::apply_file() {
             file_->nodes.contains(node.name) ? Status() : session::check_node_can_be_removed(*session_, node.name);
         !safe)
       return safe;
+  // New nodes can have a quorum of their own, while the cluster that holds the address does not know them yet.
+  if (const auto used = agreed_ ? "" : address_in_use(root_, *file_); !used.empty()) {
+    next_attempt_ = Clock::now() + probe_interval;
+    return fail(msg::run::address_in_use(used));
+  }
   if (snapshot.dc != snapshot.local_node) return {};
   auto done = commit([this](edit::Draft& draft) { run_file::write_file(draft, *file_); });
   if (!done) next_attempt_ = Clock::now() + retry_delay;

@@ -41,6 +41,7 @@ class FileSync {
   std::optional<run_file::File> file_, agreed_;
   std::string digest_, agreed_text_;
   bool is_new_ = false;
+  bool was_reloaded_ = false;  ///< a SIGHUP has loaded the file, and it has not been in effect since
   std::optional<session::Session> session_;
   std::optional<Clock::time_point> rules_missing_since_;
   Clock::time_point next_attempt_{};

@@ -19,6 +19,7 @@
 #include "cli/cluster_admin/vip_cluster.hpp"
 #include "cli/run_file/configuration.hpp"
 #include "cli/session/address_conflicts.hpp"
+#include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/running.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
@@ -80,14 +81,6 @@ Status create_run_directory(const io::Root& root) {
   return fail(msg::run::no_memory_directory());
 }
 
-/// Returns a virtual IP for which another host answers, or an empty string.
-std::string address_in_use(const io::Root& root, const run_file::File& file) {
-  const auto probe = session::address_checker(root.prefix);
-  for (const auto& group : file.groups)
-    if (!probe({ip_of(group.addresses.front()), group.nic, {}}).responder_mac.empty()) return group.addresses.front();
-  return {};
-}
-
 Status write_first_configuration(const io::Root& root, const run_file::File& file) {
   // The cluster may not know this node yet. With the addresses in its CIB, the node could start them alone.
   const auto used = address_in_use(root, file);
@@ -95,6 +88,8 @@ Status write_first_configuration(const io::Root& root, const run_file::File& fil
   const auto document = run_file::first_cib(
       file, used.empty() ? run_file::FirstCib::with_addresses : run_file::FirstCib::empty, io::local_now().at);
   if (!document) return pass(document.error());
+  std::error_code ignored;
+  fs::remove_all(fs::path(root.cib_file()).parent_path(), ignored);
   // cluster.conf comes last, because it marks the node as set up.
   return io::make_directories(fs::path(root.cib_file()).parent_path(), 0750)
       .and_then([&] { return io::write_file_durably(root.cib_file(), document->disk_text(), 0640); })
@@ -136,6 +131,21 @@ Status check_local_node(const run_file::File& file) {
   return {};
 }
 
+std::string address_in_use(const io::Root& root, const run_file::File& file) {
+  const auto probe = session::address_checker(root.prefix);
+  for (const auto& group : file.groups)
+    if (!probe({ip_of(group.addresses.front()), group.nic, {}}).responder_mac.empty()) return group.addresses.front();
+  return {};
+}
+
+bool lists_stored_node(const io::Root& root, const run_file::File& file) {
+  const auto stored = supervisor::check_config(root);
+  return stored && std::ranges::any_of(stored->nodes, [&](const auto& node) {
+           return file.nodes.contains(node.name) &&
+                  check_local_node({.nodes = {{node.name, node.addresses}}}).has_value();
+         });
+}
+
 Status check_capabilities() {
   __user_cap_header_struct header{_LINUX_CAPABILITY_VERSION_3, 0};
   std::array<__user_cap_data_struct, _LINUX_CAPABILITY_U32S_3> sets{};
@@ -171,7 +181,10 @@ Status prepare_node(const io::Root& root, const std::optional<Input>& input) {
   if (is_other_key(root, input->key))
     for (const auto& path : {root.authkey(), key_source_path(root)})
       if (done = io::write_file_durably(path, input->key, 0400); !done) return done;
-  return has_stored_configuration(root) ? Status() : write_first_configuration(root, input->file);
+  // Until the node has been in a partition with quorum, a mistake in its first file may be what keeps it out.
+  const auto stored = supervisor::check_config(root);
+  const bool keeps_stored = stored ? stored->raw.contains("totem.cluster_uuid") : has_stored_configuration(root);
+  return keeps_stored ? Status() : write_first_configuration(root, input->file);
 }
 
 void remove_run_directory(const io::Root& root) {

@@ -19,6 +19,10 @@ struct Input {
 Result<Input> read_input(const std::string& path);
 /// Errors: the file does not list this host.
 Status check_local_node(const run_file::File& file);
+/// Returns whether the file has the name under which this host was set up, whatever its address.
+[[nodiscard]] bool lists_stored_node(const io::Root& root, const run_file::File& file);
+/// Returns a virtual IP for which another host answers, or an empty string.
+[[nodiscard]] std::string address_in_use(const io::Root& root, const run_file::File& file);
 /// Errors: the process lacks a network capability.
 Status check_capabilities();
 

@@ -165,14 +165,17 @@ int run_in_foreground(const Arguments& args) {
     return checked ? exit_ok : print_error(checked.error());
   }
   handle_signals();
-  const auto read = read_input(path);
+  auto read = read_input(path);
   const auto root = state_directory(args);
+  if (const auto local = read ? check_local_node(read->file) : Status(); !local) {
+    // A node that the file no longer names was removed, and must not start with its stored configuration.
+    if (!lists_stored_node(root, read->file)) return print_error(local.error());
+    read = pass(local.error());
+  }
   // A node that restarts with a bad file must still return to the cluster.
   if (!read && !has_stored_configuration(root)) return print_error(read.error());
   const auto input = read ? std::optional(*read) : std::nullopt;
-  const auto lock = (input ? check_local_node(input->file) : Status()).and_then(check_capabilities).and_then([&] {
-    return lock_state_directory(root);
-  });
+  const auto lock = check_capabilities().and_then([&] { return lock_state_directory(root); });
   if (!lock) return print_error(lock.error());
   ::umask(022);
   ::dup2(STDOUT_FILENO, STDERR_FILENO);

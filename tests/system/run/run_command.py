@@ -189,6 +189,30 @@ def node_changes() -> None:
         lab.wait_owner("nodo2")
 
 
+def mistakes() -> None:
+    """The first file has wrong addresses, two nodes are added at once, and a file has a typo in the host's own address."""
+    with hosts_of(3) as (lab, hosts):
+        first = hosts[0]
+        first.write((1, 8, 9), f"{VIP}/16")
+        first.start()
+        first.wait_for("in sync with 1 of 1")
+        first.stop()
+        start_all([first], f"{VIP}/16")
+        lab.wait_owner("nodo1")
+        for host in hosts[1:]:
+            host.write((1, 2, 3), f"{VIP}/16")
+            host.start()
+        hosts[1].wait_for("follows the cluster's configuration: another host holds")
+        time.sleep(2)
+        expect(lab.owners() == ["nodo1"], "new nodes with a quorum of their own start no second copy")
+        for host in (*hosts[1:], first):
+            host.stop()
+        first.shell(f"sed -i s/172.31.0.11/172.31.0.77/ {FILE}")
+        first.start()
+        first.wait_for("the file was not loaded")
+        lab.wait_owner("nodo1")
+
+
 def keepalived() -> None:
     with hosts_of(2) as (lab, hosts), tempfile.TemporaryDirectory() as directory:
         files = []
@@ -208,4 +232,4 @@ def keepalived() -> None:
 
 
 if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (failover, reloads, node_changes, keepalived)}[sys.argv[1]])
+    main({scenario.__name__: scenario for scenario in (failover, reloads, node_changes, mistakes, keepalived)}[sys.argv[1]])

@@ -4,6 +4,7 @@
 #include "cli/run_file/agreement.hpp"
 #include "cli/run_file/configuration.hpp"
 #include "common/message/codes/run.hpp"
+#include "common/xml/tree.hpp"
 
 namespace relevo::cli::run_file::file_test {
 namespace {
@@ -44,7 +45,10 @@ TEST_CASE("removing an address from the file of 'relevo run' leaves nothing of i
   write_file(draft, before);
   CHECK(draft.operations().empty());
   write_file(draft, file_with(two_nodes).value());
-  CHECK(draft.document().text() == first_cib(file_with(two_nodes).value(), FirstCib::with_addresses, {})->text());
+  const auto fresh = first_cib(file_with(two_nodes).value(), FirstCib::with_addresses, {}).value();
+  for (const auto* section : {"resources", "constraints"})
+    CHECK(xml::print(draft.document().section(section)) == xml::print(fresh.section(section)));
+  CHECK(was_replaced(draft.document(), digest_of(shared_text(before))));
 }
 
 TEST_CASE("a file is applied only if it is new, all online nodes have it, and the cluster keeps its quorum") {
@@ -62,6 +66,9 @@ TEST_CASE("a file is applied only if it is new, all online nodes have it, and th
   CHECK(obstacle({{"a", "b"}, false, {{"a", is_new}, {"b", is_new}}}) == msg::run::no_quorum());
   CHECK(obstacle({{"a"}, true, {{"a", is_new}}}) == msg::run::quorum_would_be_lost());
   CHECK(!check_transition(current, file_with("{a: 10.0.0.1, c: 10.0.0.3}").value()));
+  auto other_port = file;
+  ++other_port.port;
+  CHECK(!check_transition(current, other_port));
 }
 
 }  // namespace relevo::cli::run_file::file_test
