@@ -6,8 +6,8 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "cli/hostd/core/resmgr_connection.hpp"
 #include "cli/hostd/api/response_channel.hpp"
+#include "cli/hostd/core/resmgr_connection.hpp"
 #include "common/io/loop.hpp"
 
 namespace relevo::cli::hostd::api {

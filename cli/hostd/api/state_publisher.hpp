@@ -13,10 +13,10 @@
 
 #include "cli/hostd/api/authenticator.hpp"
 #include "cli/hostd/api/events.hpp"
-#include "cli/hostd/core/resmgr_connection.hpp"
 #include "cli/hostd/api/resmgr_subscription.hpp"
 #include "cli/hostd/api/response_channel.hpp"
 #include "cli/hostd/api/state_serializer.hpp"
+#include "cli/hostd/core/resmgr_connection.hpp"
 
 namespace relevo::cli::hostd::api {
 

@@ -8,8 +8,8 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "cli/hostd/core/detection_time.hpp"
 #include "cli/hostd/api/downtime.hpp"
+#include "cli/hostd/core/detection_time.hpp"
 #include "common/io/root.hpp"
 #include "resmgr/client/client.hpp"
 #include "resmgr/events/log/event_log.hpp"

@@ -9,10 +9,10 @@
 #include <memory>
 #include <string>
 
+#include "cli/hostd/core/host_metrics.hpp"
 #include "cli/hostd/helper/coordinated_stop.hpp"
 #include "cli/hostd/helper/doctor_runner.hpp"
 #include "cli/hostd/helper/history_requests.hpp"
-#include "cli/hostd/core/host_metrics.hpp"
 #include "cli/hostd/helper/report_jobs.hpp"
 #include "cli/hostd/helper/staging.hpp"
 #include "cli/hostd/protocol/handlers.hpp"

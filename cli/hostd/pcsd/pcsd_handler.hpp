@@ -54,7 +54,7 @@ class PcsdHandler {
   const HelperCall call_helper_;
   LiveSettings settings_;
   log::RateLimit disabled_log_limit_{std::chrono::minutes(10)};  ///< limits the log messages about the disabled API
-  std::unique_ptr<ResmgrConnection> resmgr_;                ///< created at the first request for the node status
+  std::unique_ptr<ResmgrConnection> resmgr_;                     ///< created at the first request for the node status
 };
 
 }  // namespace relevo::cli::hostd::pcsd

@@ -346,20 +346,21 @@ int import_main(const std::vector<std::string>& args) {
   if (wants_help || (!args.empty() && args[0] == "keepalived"))
     return run_with_usage(
         "relevo import keepalived",
-        Usage("[NODE=]FILE... [--plan] [--json] [--checks-decide] [--take-over]", 0, 64,
-              "Import the virtual IPs, priorities, health checks and notify scripts from keepalived.\n"
-              "Specify each node's keepalived.conf. The output shows which node would hold each\n"
-              "virtual IP in each failure scenario, and warns about settings that have no effect in keepalived.\n\n"
-              "Examples:\n"
-              "  relevo import keepalived node1=a.conf node2=b.conf --plan\n"
-              "  relevo import keepalived node1=a.conf node2=b.conf --take-over",
-              {{"--plan", "Preview the import without applying it (does not require a cluster)"},
-               {"--json", "Print the result as JSON"},
-               {"--checks-decide", "Fail over to a healthy node when a check fails, regardless of priorities"},
-               {"--take-over", "Stop keepalived on all nodes, and take over its virtual IPs"},
-               {"--run-file FILE", "Write a file for 'relevo run' instead of changing a cluster"},
-               repeatable_option("--address NODE=IP", "Set the address of a node in that file (default: unicast_src_ip)"),
-               {"-f, --file CIB", "Change this CIB file instead of the running cluster"}}),
+        Usage(
+            "[NODE=]FILE... [--plan] [--json] [--checks-decide] [--take-over]", 0, 64,
+            "Import the virtual IPs, priorities, health checks and notify scripts from keepalived.\n"
+            "Specify each node's keepalived.conf. The output shows which node would hold each\n"
+            "virtual IP in each failure scenario, and warns about settings that have no effect in keepalived.\n\n"
+            "Examples:\n"
+            "  relevo import keepalived node1=a.conf node2=b.conf --plan\n"
+            "  relevo import keepalived node1=a.conf node2=b.conf --take-over",
+            {{"--plan", "Preview the import without applying it (does not require a cluster)"},
+             {"--json", "Print the result as JSON"},
+             {"--checks-decide", "Fail over to a healthy node when a check fails, regardless of priorities"},
+             {"--take-over", "Stop keepalived on all nodes, and take over its virtual IPs"},
+             {"--run-file FILE", "Write a file for 'relevo run' instead of changing a cluster"},
+             repeatable_option("--address NODE=IP", "Set the address of a node in that file (default: unicast_src_ip)"),
+             {"-f, --file CIB", "Change this CIB file instead of the running cluster"}}),
         import_keepalived, {args.begin() + (wants_help ? 0 : 1), args.end()});
   return print_usage_error(msg::keepalived::source_format_required(), verbatim(example_command));
 }

@@ -14,7 +14,7 @@ foreach(library IN LISTS libraries)
   list(APPEND files $<TARGET_FILE:${library}>)
 endforeach()
 
-foreach(test transcripts programs guarantees fencing.device fencing.watchdog fencing.disk)
+foreach(test transcripts programs guarantees rejoin fencing.device fencing.watchdog fencing.disk)
   string(REPLACE "." ";" arguments ${test})
   list(POP_FRONT arguments script)
   add_test(NAME system.corosync_libraries.${test} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/${script}.py ${arguments})
