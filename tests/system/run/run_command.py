@@ -19,7 +19,7 @@ FILE, SECOND = "/etc/run/run.yaml", "172.31.0.101"
 CONTAINER = "unshare --pid --fork --mount-proc setpriv --bounding-set=-all,+net_admin,+net_raw".split()
 PROCESS = "relevo-run"  # distinguishes the command from `relevo lab exec`
 IN_EFFECT = "is in effect"
-CHECKED = {"address": f"{VIP}/16", "prefer": ["nodo1", "nodo2", "nodo3"], "checks": "file /tmp/healthy"}
+CHECKED: dict[str, object] = {"address": f"{VIP}/16", "prefer": ["nodo1", "nodo2", "nodo3"], "checks": "file /tmp/healthy"}
 
 
 class Host:
