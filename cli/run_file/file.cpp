@@ -2,6 +2,7 @@
 #include "cli/run_file/file.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <set>
 
 #include "cli/hostd/protocol/metrics_address.hpp"
@@ -261,7 +262,10 @@ std::string shared_text(File file) {
 
 NodeId node_id(const std::string& name) {
   // Seven hexadecimal digits keep the ID below 2^31, which some tools require.
-  return NodeId(static_cast<std::uint32_t>(std::stoul(model::md5_hex(to_lower(name)).substr(0, 7), nullptr, 16)) + 1);
+  const auto digits = model::md5_hex(to_lower(name)).substr(0, 7);
+  std::uint32_t number = 0;
+  std::from_chars(digits.data(), digits.data() + digits.size(), number, 16);
+  return NodeId(number + 1);
 }
 
 }  // namespace relevo::cli::run_file
