@@ -85,6 +85,7 @@ void write_group(edit::Draft& draft, const AddressGroup& group, std::set<std::st
     score -= preference_step;
   }
   std::vector<std::string> scripts;
+  scripts.reserve(group.checks.size());
   for (const auto& check : group.checks) scripts.push_back(vip::script_for(check).value_or(""));
   if (!scripts.empty() || !vip::checks_of(draft.document(), first).empty()) vip::set_checks(draft, first, scripts);
   for (std::size_t i = 1; i < group.addresses.size(); ++i) {
