@@ -19,7 +19,6 @@ FILE, SECOND = "/etc/run/run.yaml", "172.31.0.101"
 CONTAINER = "unshare --pid --fork --mount-proc setpriv --bounding-set=-all,+net_admin,+net_raw".split()
 PROCESS = "relevo-run"  # distinguishes the command from `relevo lab exec`
 IN_EFFECT = "is in effect"
-CHECKED: dict[str, object] = {"address": f"{VIP}/16", "prefer": ["nodo1", "nodo2", "nodo3"], "checks": "file /tmp/healthy"}
 
 
 class Host:
@@ -89,7 +88,7 @@ def start_all(hosts: list[Host], *addresses: object) -> None:
 def failover() -> None:
     with hosts_of(3) as (lab, hosts):
         first, second, _ = hosts
-        start_all(hosts, {**CHECKED, "address": [f"{VIP}/16", SECOND]})
+        start_all(hosts, {"address": [f"{VIP}/16", SECOND], "prefer": lab.nodes(), "checks": "file /tmp/healthy"})
         first.wait_for_check_results(3)
         lab.wait_owner("nodo1")
         wait_until("the node reports its address", lambda: first.get(f"/health/resource/address-{VIP}") == "ok\n")
