@@ -21,7 +21,9 @@
 #include "cli/session/address_conflicts.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/running.hpp"
+#include "cli/support/process.hpp"
 #include "common/base/text.hpp"
+#include "common/io/echo.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
 #include "common/log/log.hpp"
@@ -38,6 +40,7 @@ namespace fs = std::filesystem;
 constexpr std::size_t max_state_directory_length = 64;
 /// No lease of a virtual IP is longer. An address with a longer lifetime belongs to another program. Unit: s.
 constexpr std::uint32_t longest_lease = 10;
+constexpr std::chrono::milliseconds echo_timeout{200};
 constexpr std::string_view run_directory_prefix = "relevo-run.";
 
 /// The daemons can rotate their own copy of the key.
@@ -79,6 +82,18 @@ Status create_run_directory(const io::Root& root) {
     return fail(msg::run::state_directory_unusable(root.prefix, cause));
   }
   return fail(msg::run::no_memory_directory());
+}
+
+/// Sends an echo request from this host's address in the same network, because IPv6 has no ARP.
+bool is_answered_elsewhere(const Address& ip) {
+  const auto present = net::addresses().value_or(std::vector<net::InterfaceAddress>());
+  const auto source = std::ranges::find_if(
+      present, [&](const auto& own) { return own.ip.family == ip.family && net::in_network(ip, own.ip, own.prefix); });
+  if (source == present.end() || std::ranges::count(present, ip, &net::InterfaceAddress::ip) != 0) return false;
+  auto socket = io::EchoSocket::open(source->ip);
+  if (!socket) return false;
+  socket->ask(ip);
+  return wait_until([&] { return !socket->answers().empty(); }, echo_timeout);
 }
 
 Status write_first_configuration(const io::Root& root, const run_file::File& file) {
@@ -133,8 +148,12 @@ Status check_local_node(const run_file::File& file) {
 
 std::string address_in_use(const io::Root& root, const run_file::File& file) {
   const auto probe = session::address_checker(root.prefix);
-  for (const auto& group : file.groups)
-    if (!probe({ip_of(group.addresses.front()), group.nic, {}}).responder_mac.empty()) return group.addresses.front();
+  for (const auto& group : file.groups) {
+    const auto ip = ip_of(group.addresses.front());
+    if (ip.family == Address::Family::v4 ? !probe({ip, group.nic, {}}).responder_mac.empty()
+                                         : is_answered_elsewhere(ip))
+      return group.addresses.front();
+  }
   return {};
 }
 

@@ -212,6 +212,18 @@ def mistakes() -> None:
         lab.wait_owner("nodo1")
 
 
+def ipv6() -> None:
+    """A new node starts before the cluster lists it."""
+    with hosts_of(2) as (_, hosts):
+        for number, host in enumerate(hosts, 1):
+            host.shell(f"ip address add fd00::{number}/64 dev eth0 nodad")
+        start_all(hosts[:1], "fd00::100/64")
+        wait_until("the address answers", lambda: "1 received" in hosts[1].shell("ping -c 1 -W 1 fd00::100 || true"))
+        hosts[1].write((1, 2), "fd00::100/64")
+        hosts[1].start()
+        hosts[1].wait_for("another host holds")
+
+
 def keepalived() -> None:
     with hosts_of(2) as (lab, hosts), tempfile.TemporaryDirectory() as directory:
         files = []
@@ -231,4 +243,4 @@ def keepalived() -> None:
 
 
 if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (failover, reloads, node_changes, mistakes, keepalived)}[sys.argv[1]])
+    main({scenario.__name__: scenario for scenario in (failover, reloads, node_changes, mistakes, ipv6, keepalived)}[sys.argv[1]])
