@@ -222,6 +222,25 @@ def ipv6() -> None:
         hosts[1].write((1, 2), "fd00::100/64")
         hosts[1].start()
         hosts[1].wait_for("another host holds")
+        time.sleep(6)  # one of two nodes would start its addresses alone by now
+        expect("fd00::100" not in hosts[1].shell("ip -6 address"), "the new node starts no second copy")
+
+
+def crashes() -> None:
+    """Each child process of a node is killed, and the cluster must then still apply a change."""
+    with hosts_of(2) as (lab, hosts):
+        start_all(hosts, {"address": f"{VIP}/16", "prefer": "nodo1"})
+        lab.wait_owner("nodo1")
+        for program, argument in (("relevo-resmgrd", None), ("relevo-membershipd", None), ("relevo", "supervise"), ("relevo-metrics", None)):
+            killed = wait_until(f"{program} runs", lambda: lab.pid_of("nodo1", program, argument))
+            os.kill(killed, signal.SIGKILL)
+            wait_until(f"{program} is restarted", lambda: lab.pid_of("nodo1", program, argument) not in (None, killed))
+            wait_until("the node reports its address", lambda: hosts[0].get(f"/health/resource/address-{VIP}") == "ok\n", 60)
+        for host in hosts:
+            host.write((1, 2), {"address": f"{VIP}/16", "prefer": "nodo2"})
+            host.send(signal.SIGHUP)
+        lab.wait_owner("nodo2")
+        expect(hosts[0].stop() == 0, "the node recovers from each crash, applies a new preference, and stops")
 
 
 def keepalived() -> None:
@@ -243,4 +262,4 @@ def keepalived() -> None:
 
 
 if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (failover, reloads, node_changes, mistakes, ipv6, keepalived)}[sys.argv[1]])
+    main({scenario.__name__: scenario for scenario in (failover, reloads, node_changes, mistakes, ipv6, crashes, keepalived)}[sys.argv[1]])
