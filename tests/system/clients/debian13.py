@@ -1,17 +1,17 @@
 """Debian 13's unmodified pcs 0.12 and crmsh 5 manage a running cluster through Relevo's Pacemaker tools.
 
-Run it manually, as root. docs/TESTING.md describes how to create the tree.
+usage: debian13.py [pcs|crm]
 
-    RELEVO_DEBIAN13=TREE RELEVO_BIN=build/release/bin PYTHONPATH=tests/support python3 tests/system/clients/debian13.py [pcs|crm]
+The first run creates the Debian 13 system in build/debian13.
 """
-import os
 import shlex
 import sys
 from pathlib import Path
 
-from labkit import BIN, Lab, expect, main
+from labkit import BIN, Lab, expect, main, run
 from lists import without_source
-from skips import skip
+from skips import need_program
+from testhosts import SOURCE
 
 RUNNER = Path(__file__).resolve().parent / "in_debian13.sh"
 FIRST, SECOND = "nodo1.example.com", "nodo2.example.com"
@@ -69,7 +69,9 @@ def step_succeeds(lab: Lab, tree: str, line: str, confirmation: str) -> bool:
 
 
 def check() -> None:
-    tree = os.path.abspath(os.environ.get("RELEVO_DEBIAN13") or skip("RELEVO_DEBIAN13 does not name a Debian 13 tree"))
+    need_program("mmdebstrap", "mmdebstrap")
+    tree = f"{SOURCE}/build/debian13"
+    run(f"{SOURCE}/tests/cli/differential/make_debian13", tree, timeout=1800)
     with Lab(nodes=2) as lab:
         results = [step_succeeds(lab, tree, *step) for step in STEPS if step[0].startswith("".join(sys.argv[1:2]))]
     expect(results and all(results), f"{sum(results)} of {len(results)} commands have the expected result")
