@@ -108,7 +108,8 @@ soak: deps-soak
 	-@$(MAKE) --no-print-directory --keep-going web-packages deps-moto deps-witness
 	@$(CONFIGURE_WITH_TESTS)
 	@$(NINJA) -C $(BUILD) -j$(JOBS)
-	@python3 -B tests/soak/soak.py $(BUILD) $(if $(SET),--set '$(SET)') $(if $(ONLY),--only '$(ONLY)') $(if $(RESTART),--restart)
+	@python3 -B tests/soak/soak.py $(BUILD) --jobs $(if $(SERIAL),0,$(JOBS)) $(if $(SET),--set '$(SET)') $(if $(ONLY),--only '$(ONLY)') \
+	  $(if $(RESTART),--restart) $(if $(KEEP_RESULTS),--keep)
 
 # Runs each service through all faults. A test that is skipped counts as a failure.
 SERVICE_TESTS := $(foreach name,paf pgsql galera redis,"databases/databases.py $(name)") "units/web.py --full" \
@@ -244,7 +245,7 @@ help:
 	@echo "Test"
 	@echo "  make test             Install missing packages, build, and run the main tests. ONLY=REGEX selects any tests."
 	@echo "  make quick T=NAME     Build and run the tests of one module, such as controller or resmgr/cib."
-	@echo "  make soak             Run all long tests, and resume an interrupted run (root). Accepts SET=short, ONLY=REGEX and RESTART=1."
+	@echo "  make soak             Run all long tests, and resume an interrupted run (root). Accepts SET=short, ONLY=REGEX, RESTART=1, KEEP_RESULTS=1 and SERIAL=1."
 	@echo "  make test-list        List each test with its level: user, ci or soak."
 	@echo "  make test-services    Fail over PostgreSQL, Galera, Redis, nginx and haproxy in labs (root). ONLY=REGEX selects tests."
 	@echo "  make test-sanitizers  Run the unit tests and a short simulation under ASan and UBSan."

@@ -1,7 +1,8 @@
-"""Runs the long tests of steps.py one at a time, and ends with the line "N passed, N failed, N skipped".
+"""Runs the long tests of steps.py, as many at a time as the processors allow, and ends with the line "N passed, N failed, N skipped".
 
 The logs and results.json are in the directory `soak` next to the build directory. A second run does not repeat the steps that
 passed, unless the source of the programs has changed. A change to the documentation or the tests keeps the results.
+With --keep, the results also survive a fix of the programs, and the summary names the commit that each older result tested.
 The exit status is 0 only if every selected step has passed.
 """
 import argparse
@@ -19,17 +20,21 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable
+from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from pathlib import Path
 from typing import Any
 
-from steps import SETS, SOURCE, Step
+from schedule import IDLE_TIME, Step, startable
+from steps import SETS, SOURCE
 
 SKIP_EXIT_CODE = 77
 # The second form is how run_tests.py lists a skipped test.
 SKIP_LINE = re.compile(r"^\s*(?:[Ss]kipped: *|SKIPPED )(\S.*)$", re.MULTILINE)
 CLEANUP_SECONDS = 120
+POLL_SECONDS = 0.1
 PYTHON_PATH = ("tests/support", "tests/system/chaos", "tests/system/watchdog", "tests/system/mixed", "tests/system/units")
 NOT_PROGRAMS = (":!docs", ":!tests", ":!.ci", ":!*.md")  # pathspecs of Git
+WHEN_IDLE = [sys.executable, str(SOURCE / "tests/support/when_idle.py")]
 Record = dict[str, Any]
 received_signals: list[int] = []
 
@@ -51,12 +56,11 @@ def describe_source(source: Path) -> Record:
     return {"commit": git("rev-parse", "HEAD").decode().strip(), "modified": bool(git("status", "--porcelain")), "programs": digest.hexdigest()}
 
 
-def read_earlier_steps(path: Path, tested: Record) -> dict[str, Record]:
-    """Returns the steps of an earlier run, if that run tested the same programs."""
-    if not path.exists() or not tested["programs"]:
-        return {}
-    earlier = json.loads(path.read_text(encoding="utf-8"))
-    return dict(earlier["steps"]) if earlier.get("programs") == tested["programs"] else {}
+def read_earlier_steps(path: Path, tested: Record, keep: bool) -> dict[str, Record]:
+    """Returns the results of earlier runs. Without `keep`, only those that tested the same programs count."""
+    earlier = json.loads(path.read_text(encoding="utf-8"))["steps"] if path.exists() else {}
+    return {name: record for name, record in earlier.items()
+            if "programs" in record and (keep or "" != record["programs"] == tested["programs"])}
 
 
 def write_atomically(path: Path, results: Record) -> None:
@@ -70,7 +74,7 @@ def write_atomically(path: Path, results: Record) -> None:
 def wait_for(condition: Callable[[], object], seconds: float) -> None:
     deadline = time.monotonic() + seconds
     while not condition() and time.monotonic() < deadline:
-        time.sleep(0.05)
+        time.sleep(POLL_SECONDS)
 
 
 def is_group_running(group: int) -> bool:
@@ -102,18 +106,24 @@ def step_environment(build: Path, source: Path) -> dict[str, str]:
             "PYTHONPATH": ":".join(str(source / directory) for directory in PYTHON_PATH)}
 
 
-def run_step(step: Step, command: str, source: Path, environment: dict[str, str], log: Path) -> tuple[str, str]:
+def run_step(step: Step, command: str, source: Path, environment: dict[str, str], log: Path, is_alone: Callable[[], bool]) -> tuple[str, str]:
     """Returns the result of a step and the reason for it."""
+    is_idle = step.processors == IDLE_TIME
     with log.open("w", encoding="utf-8") as output:
         if missing := [name for name in step.needs if not shutil.which(name) and not (source / name).exists()]:
             return "skipped", f"the step needs {', '.join(missing)}"
         try:
             # In its own session, the step does not receive the terminal's Ctrl-C. Only stop() sends it signals.
-            process = subprocess.Popen(shlex.split(command), cwd=source, env=environment, stdin=subprocess.DEVNULL,
-                                       stdout=output, stderr=output, start_new_session=True)
+            process = subprocess.Popen([*(WHEN_IDLE if is_idle else []), *shlex.split(command)], cwd=source, env=environment,
+                                       stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True)
         except OSError as error:
             return "failed", f"the step did not start: {error}"
-    wait_for(lambda: received_signals or process.poll() is not None, 60 * step.limit_minutes)
+    remaining = 60 * step.limit_minutes
+    while remaining > 0 and not received_signals and process.poll() is None:
+        time.sleep(POLL_SECONDS)
+        # The other steps may leave no idle time for hours.
+        if not is_idle or is_alone():
+            remaining -= POLL_SECONDS
     status = process.poll()
     stop(process)
     if status is None:
@@ -133,42 +143,56 @@ def format_step(name: str, record: Record) -> str:
 def print_summary(results: Record, steps: list[Step], directory: Path) -> None:
     print(f"\nCommit {results['commit'][:8] or 'unknown'}{', modified' if results['modified'] else ''}. The logs and results.json are in {directory}.")
     for step in steps:
-        print(format_step(step.name, results["steps"][step.name]))
+        record = results["steps"][step.name]
+        is_older = record["date"] and record["programs"] != results["programs"]
+        print(format_step(step.name, record) + (f"  (with other programs, at commit {record['commit'][:8]})" if is_older else ""))
     outcomes = [results["steps"][step.name]["result"] for step in steps]
     if "not run" in outcomes:
         print(f"{outcomes.count('not run')} of {len(outcomes)} steps were not run.")
     print(", ".join(f"{outcomes.count(result)} {result}" for result in ("passed", "failed", "skipped")))
 
 
-def run_steps(steps: list[Step], selected: list[Step], source: Path, build: Path, directory: Path, restart: bool) -> Record:
+def run_steps(steps: list[Step], selected: list[Step], source: Path, build: Path, directory: Path, options: argparse.Namespace) -> Record:
     """Runs the selected steps that have not passed yet. Returns the results of all steps, and the earlier ones of other sets."""
     path, tested = directory / "results.json", describe_source(source)
-    earlier = {} if restart else read_earlier_steps(path, tested)
-    records = dict(earlier)
+    records = read_earlier_steps(path, tested, options.keep)
     for step in steps:
         command = step.command.replace("{build}", shlex.quote(str(build)))
-        is_known = earlier.get(step.name, {}).get("command") == command
-        records[step.name] = earlier[step.name] if is_known else {"command": command, "result": "not run", "reason": "", "seconds": None, "date": None}
+        if records.get(step.name, {}).get("command") != command or (options.restart and step in selected):
+            records[step.name] = {"command": command, "result": "not run", "reason": "", "seconds": None, "date": None}
     results: Record = {**tested, "steps": records}
     write_atomically(path, results)
-
     pending = [step for step in selected if records[step.name]["result"] != "passed"]
-    for number, step in enumerate(pending, 1):
-        if received_signals:
-            break
-        record, log = records[step.name], directory / f"{step.name}.log"
-        print(f"[{number}/{len(pending)}] Running {step.name}. The log is {log}.", flush=True)
+    running: dict[Future[Record], Step] = {}
+    count = len(pending)
+
+    def attempt(step: Step) -> Record:
         date, started = datetime.datetime.now().astimezone().isoformat(timespec="seconds"), time.monotonic()
-        result, reason = run_step(step, record["command"], source, step_environment(build, source), log)
-        # An interrupted second attempt must not erase a failure.
-        if (result, record["result"]) != ("not run", "failed"):
-            record.update(result=result, reason=reason, seconds=round(time.monotonic() - started), date=date)
+        result, reason = run_step(step, records[step.name]["command"], source, step_environment(build, source),
+                                  directory / f"{step.name}.log", lambda: len(running) == 1)
+        return {"result": result, "reason": reason, "seconds": round(time.monotonic() - started), "date": date}
+
+    def record(step: Step, outcome: Record) -> None:
         if results["programs"] and describe_source(source)["programs"] != tested["programs"]:
             results.update(modified=True, programs="")
-            print("Warning: the source of the programs changed during the run. The next run starts over.")
+            print("Warning: the source of the programs changed during the run. The next run repeats the steps that end from now on.")
+        # An interrupted second attempt must not erase a failure.
+        if (outcome["result"], records[step.name]["result"]) != ("not run", "failed"):
+            records[step.name].update(outcome, commit=results["commit"], programs=results["programs"])
         write_atomically(path, results)
-        print(format_step(step.name, record), flush=True)
-    return results
+        print(format_step(step.name, records[step.name]), flush=True)
+
+    with ThreadPoolExecutor(len(selected)) as pool:
+        while True:
+            for step in [] if received_signals else startable(pending, list(running.values()), options.jobs):
+                pending.remove(step)
+                print(f"[{count - len(pending)}/{count}] Running {step.name}. The log is {directory}/{step.name}.log.", flush=True)
+                running[pool.submit(attempt, step)] = step
+            if not running:
+                return results
+            # With a timeout, this thread also handles a signal that the kernel has delivered to another one.
+            for future in wait(running, 1, FIRST_COMPLETED).done:
+                record(running.pop(future), future.result())
 
 
 def main(sets: dict[str, list[Step]], source: Path) -> int:
@@ -176,7 +200,9 @@ def main(sets: dict[str, list[Step]], source: Path) -> int:
     parser.add_argument("build", type=Path, help="use the programs of this build directory")
     parser.add_argument("--set", choices=sets, default="full", help="run this set of steps")
     parser.add_argument("--only", default="", metavar="REGEX", help="run only the steps whose names match")
-    parser.add_argument("--restart", action="store_true", help="discard all earlier results")
+    parser.add_argument("--restart", action="store_true", help="also repeat the selected steps that have passed")
+    parser.add_argument("--keep", action="store_true", help="keep the results that tested other programs")
+    parser.add_argument("--jobs", type=float, default=len(os.sched_getaffinity(0)), help="use this many processors; 0 runs one step at a time")
     parser.add_argument("--list", action="store_true", help="print the steps and their commands, and run nothing")
     options = parser.parse_args()
     steps = sets[options.set]
@@ -202,7 +228,7 @@ def main(sets: dict[str, list[Step]], source: Path) -> int:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
             sys.exit(f"Cannot start: another soak run uses {directory}. Wait for that run, or stop it.")
-        results = run_steps(steps, selected, source, build, directory, options.restart)
+        results = run_steps(steps, selected, source, build, directory, options)
     print_summary(results, steps, directory)
     return 1 if received_signals or any(results["steps"][step.name]["result"] != "passed" for step in selected) else 0
 

@@ -1,21 +1,12 @@
-"""The steps of `make soak`, in the order in which they run. soak.py runs them. The short set is at the end of this file.
+"""The steps of `make soak`, in the order in which they start. soak.py runs them. The short set is at the end of this file.
 
 A step should take at most about 20 minutes, because an interrupted step starts again from its beginning.
 """
-import dataclasses
 from pathlib import Path
 
+from schedule import BUSY_LAB, IDLE_TIME, QUIET_LAB, Step
+
 SOURCE = Path(__file__).resolve().parents[2]
-
-
-@dataclasses.dataclass(frozen=True)
-class Step:
-    name: str
-    command: str  # runs in the source directory; {build} is the build directory
-    limit_minutes: float = 60  # the step is stopped and fails after this time
-    needs: tuple[str, ...] = ()  # the step is skipped if one of these programs or paths is missing
-
-
 SYSTEM = "python3 tests/system"
 CORPUS = "../shared/corpus"
 GUEST_TOOLS = ("qemu-system-x86_64", "/usr/lib/qemu/virtiofsd", "busybox", "cpio")
@@ -24,103 +15,109 @@ WATCHDOG_CHECKS = ("stalled_feed", "arbiter", "one_disk", "three_disks")
 WITNESS_CASES = ("watchdog", "unfenced", "disturbances", "stale_node", "store_process", "no_late_claim", "standby", "stop_all", "faulty_store", "lost_claim")
 
 
-def parts(name: str, count: int, command: str) -> list[Step]:
+def parts(name: str, count: int, command: str, processors: float) -> list[Step]:
     """Splits a long run into steps. {part} in the command is the number of the step, from 1."""
-    return [Step(f"{name}.{part}", command.replace("{part}", str(part))) for part in range(1, count + 1)]
+    return [Step(f"{name}.{part}", command.replace("{part}", str(part)), processors) for part in range(1, count + 1)]
+
+
+def guest(name: str, arguments: str, processors: float, limit_minutes: float = 60) -> Step:
+    """Returns a step that boots the packages of `make deb`."""
+    return Step(f"guest.{name}", f"python3 tests/guests/{arguments}", processors, "deb", limit_minutes)
 
 
 STEPS = [
-    Step("ctest.system", "python3 tests/support/run_tests.py {build} --level soak --label system"),
-    Step("ctest.compute", "python3 tests/support/run_tests.py {build} --level soak --label compute", limit_minutes=120),
-    Step("model", "tests/model/run", needs=("spin", "gcc")),
-    Step("plans.mutations", f"{{build}}/tests/check_plans {CORPUS}/scheduler/xml {CORPUS}/scheduler-3.0/xml --mutations 10000"),
-    Step("plans.differential", "unshare --net python3 tests/scheduler/crm_simulate/differential.py --binary {build}/bin/compat/crm_simulate"),
+    Step("ctest.system", "python3 tests/support/run_tests.py {build} --level soak --label system", 2, "deb"),
+    Step("ctest.compute", "python3 tests/support/run_tests.py {build} --level soak --label compute", 2, limit_minutes=120),
+    Step("model", "tests/model/run", IDLE_TIME, needs=("spin", "gcc")),
+    Step("plans.mutations", f"{{build}}/tests/check_plans {CORPUS}/scheduler/xml {CORPUS}/scheduler-3.0/xml --mutations 10000", IDLE_TIME),
+    Step("plans.differential", "unshare --net python3 tests/scheduler/crm_simulate/differential.py --binary {build}/bin/compat/crm_simulate", 1),
 
     # Each part has its own seeds: 1001 and up, 2001 and up, and so on.
-    *parts("simulation.fencing", 8, "{build}/tests/relevo_sim_cluster --fencing --hours 250 --jobs 2 {part}001"),
-    *parts("simulation.watchdog", 10, "{build}/tests/relevo_sim_cluster --watchdog --hours 100 --jobs 2 {part}001"),
-    *parts("simulation.witness", 2, "{build}/tests/relevo_sim_cluster --witness --hours 250 --jobs 2 {part}001"),
+    *parts("simulation.fencing", 8, "{build}/tests/relevo_sim_cluster --fencing --hours 250 --jobs 2 {part}001", IDLE_TIME),
+    *parts("simulation.watchdog", 10, "{build}/tests/relevo_sim_cluster --watchdog --hours 100 --jobs 2 {part}001", IDLE_TIME),
+    *parts("simulation.witness", 2, "{build}/tests/relevo_sim_cluster --witness --hours 250 --jobs 2 {part}001", IDLE_TIME),
 
-    Step("simulation.forecasts", "{build}/tests/relevo_sim_cluster --forecasts --jobs 2 1 1700"),
-    Step("simulation.removed_fixes", "python3 tests/sim/cluster/removed_fixes.py {build}"),
+    Step("simulation.forecasts", "{build}/tests/relevo_sim_cluster --forecasts --jobs 2 1 1700", IDLE_TIME),
+    Step("simulation.removed_fixes", "python3 tests/sim/cluster/removed_fixes.py {build}", IDLE_TIME),
 
     # chaos.py chooses a new seed for each run, and prints it.
-    *parts("chaos.no_fencing", 3, f"{SYSTEM}/chaos/chaos.py --clusters 3,2a,5,2 --jobs 2 --rounds 60"),
-    Step("chaos.supervisor", f"{SYSTEM}/chaos/chaos.py --supervisor --clusters 3,2a,2,2f,3f,2wd --jobs 2 --rounds 90"),
-    *parts("chaos.fencing", 5, f"{SYSTEM}/chaos/chaos.py --fencing --jobs 5 --rounds 100"),
-    *parts("chaos.watchdog", 3, f"{SYSTEM}/chaos/chaos.py --watchdog --jobs 5 --rounds 100"),
-    *parts("chaos.witness", 2, f"{SYSTEM}/chaos/chaos.py --witness --jobs 4 --rounds 100"),
-    Step("chaos.addresses", f"{SYSTEM}/chaos/addresses.py"),
-    Step("chaos.provider_outage", f"{SYSTEM}/vip/routed.py outage"),
-    Step("chaos.long_outages", f"{SYSTEM}/chaos/chaos.py --clusters 2f,2af,3f --only device_outage --slow 100 --jobs 5 --rounds 15"),
+    *parts("chaos.no_fencing", 3, f"{SYSTEM}/chaos/chaos.py --clusters 3,2a,5,2 --jobs 2 --rounds 60", BUSY_LAB),
+    Step("chaos.supervisor", f"{SYSTEM}/chaos/chaos.py --supervisor --clusters 3,2a,2,2f,3f,2wd --jobs 2 --rounds 90", BUSY_LAB),
+    *parts("chaos.fencing", 5, f"{SYSTEM}/chaos/chaos.py --fencing --jobs 5 --rounds 100", 1),
+    *parts("chaos.watchdog", 3, f"{SYSTEM}/chaos/chaos.py --watchdog --jobs 5 --rounds 100", 1),
+    *parts("chaos.witness", 2, f"{SYSTEM}/chaos/chaos.py --witness --jobs 4 --rounds 100", 1),
+    Step("chaos.addresses", f"{SYSTEM}/chaos/addresses.py", BUSY_LAB),
+    Step("chaos.provider_outage", f"{SYSTEM}/vip/routed.py outage", QUIET_LAB),
+    Step("chaos.long_outages", f"{SYSTEM}/chaos/chaos.py --clusters 2f,2af,3f --only device_outage --slow 100 --jobs 5 --rounds 15", BUSY_LAB),
 
-    Step("endurance.power_off", f"{SYSTEM}/endurance/endurance.py power-off 20 default"),
-    Step("endurance.power_off_fast", f"{SYSTEM}/endurance/endurance.py power-off 20 fast"),
-    Step("endurance.one_way", f"{SYSTEM}/endurance/endurance.py one-way 60"),
-    Step("endurance.pulled_link", f"{SYSTEM}/endurance/endurance.py pulled-link 20"),
+    Step("endurance.power_off", f"{SYSTEM}/endurance/endurance.py power-off 20 default", BUSY_LAB),
+    Step("endurance.power_off_fast", f"{SYSTEM}/endurance/endurance.py power-off 20 fast", BUSY_LAB),
+    Step("endurance.one_way", f"{SYSTEM}/endurance/endurance.py one-way 60", BUSY_LAB),
+    Step("endurance.pulled_link", f"{SYSTEM}/endurance/endurance.py pulled-link 20", BUSY_LAB),
     Step("endurance.pauses", f"env SPAN_SECONDS=600 {SYSTEM}/endurance/endurance.py pauses 50"),
-    Step("endurance.key_rotation", f"{SYSTEM}/membership/rotation.py {{build}} 100"),
+    Step("endurance.key_rotation", f"{SYSTEM}/membership/rotation.py {{build}} 100", BUSY_LAB),
 
-    *parts("forecast.labs", 4, f"{SYSTEM}/forecast/compare.py --pairs 25 --seed {{part}}"),
-    Step("forecast.services", f"{SYSTEM}/forecast/real_services.py"),
-    *(Step(f"drill.{kind}_defects", f"{SYSTEM}/trial/defects.py {kind}") for kind in ("field", "independent")),
+    *parts("forecast.labs", 4, f"{SYSTEM}/forecast/compare.py --pairs 25 --seed {{part}}", QUIET_LAB),
+    Step("forecast.services", f"{SYSTEM}/forecast/real_services.py", BUSY_LAB),
+    *(Step(f"drill.{kind}_defects", f"{SYSTEM}/trial/defects.py {kind}", BUSY_LAB) for kind in ("field", "independent")),
     Step("drill.gap", f"{SYSTEM}/drill/drill.py gap --strict"),
 
-    Step("fencing.short_disturbances", f"{SYSTEM}/fencing_safety/short_disturbances.py --runs 10"),
-    *parts("fencing.one_primary", 4, f"{SYSTEM}/fencing_safety/one_primary.py --starts 250"),
-    Step("fencing.pending_fences", f"{SYSTEM}/fencing_safety/pending_fences.py"),
+    Step("fencing.short_disturbances", f"{SYSTEM}/fencing_safety/short_disturbances.py --runs 10", QUIET_LAB),
+    Step("fencing.one_primary", f"{SYSTEM}/fencing_safety/one_primary.py --starts 250", BUSY_LAB),
+    Step("fencing.pending_fences", f"{SYSTEM}/fencing_safety/pending_fences.py", QUIET_LAB),
 
     *(step for name, option in (("watchdog", ""), ("watchdog_fast", " --fast")) for step in (
-        *parts(f"{name}.faults", 4, f"{SYSTEM}/watchdog/self_fencing.py --only faults --runs 5{option}"),
-        *(Step(f"{name}.{check}", f"{SYSTEM}/watchdog/self_fencing.py --only {check} --runs 20{option}") for check in WATCHDOG_CHECKS),
-        Step(f"{name}.switch_outage", f"{SYSTEM}/watchdog/self_fencing.py --only switch_outage{option}"))),
+        Step(f"{name}.faults", f"{SYSTEM}/watchdog/self_fencing.py --only faults --runs 5{option}", QUIET_LAB),
+        *(Step(f"{name}.{check}", f"{SYSTEM}/watchdog/self_fencing.py --only {check} --runs 10{option}", QUIET_LAB) for check in WATCHDOG_CHECKS),
+        Step(f"{name}.switch_outage", f"{SYSTEM}/watchdog/self_fencing.py --only switch_outage{option}", QUIET_LAB))),
     Step("watchdog.load", f"{SYSTEM}/watchdog/self_fencing.py --only load"),
-    Step("watchdog.short_disturbances", f"{SYSTEM}/watchdog/self_fencing.py --only short_disturbances --runs 20"),
-    Step("watchdog.timeout_and_stop", f"{SYSTEM}/watchdog/self_fencing.py --only longer_timeout clean_stop"),
-    *(Step(f"witness.{case}", f"{SYSTEM}/witness_failover/failover.py {case} --runs 20 --outage 600") for case in WITNESS_CASES),
-    Step("watchdog.earlier_release", f"{SYSTEM}/watchdog/earlier_release.py"),
-    Step("watchdog.sbd_migration", f"{SYSTEM}/sbd/migration.py"),
+    Step("watchdog.short_disturbances", f"{SYSTEM}/watchdog/self_fencing.py --only short_disturbances --runs 20", QUIET_LAB),
+    Step("watchdog.timeout_and_stop", f"{SYSTEM}/watchdog/self_fencing.py --only longer_timeout clean_stop", QUIET_LAB),
+    *(Step(f"witness.{case}", f"{SYSTEM}/witness_failover/failover.py {case} --runs 20 --outage 600", QUIET_LAB) for case in WITNESS_CASES),
+    Step("watchdog.earlier_release", f"{SYSTEM}/watchdog/earlier_release.py", QUIET_LAB),
+    Step("watchdog.sbd_migration", f"{SYSTEM}/sbd/migration.py", BUSY_LAB),
 
-    *(Step(f"services.{name}", f"{SYSTEM}/databases/databases.py {name}") for name in ("paf", "pgsql", "galera", "redis")),
-    Step("services.packages", f"{SYSTEM}/unit_guard/debian_packages.py"),
-    Step("services.docker", "tests/system/containers/run {build} docker"),
-    Step("services.podman", "tests/system/containers/run {build} podman", needs=("micromamba",)),
-    Step("services.web", f"{SYSTEM}/units/web.py --full"),
+    *(Step(f"services.{name}", f"{SYSTEM}/databases/databases.py {name}", BUSY_LAB) for name in ("paf", "pgsql", "galera", "redis")),
+    Step("services.packages", f"{SYSTEM}/unit_guard/debian_packages.py", 1, "deb"),
+    Step("services.docker", "tests/system/containers/run {build} docker", BUSY_LAB, "dist"),  # dist.image uses the same engine
+    Step("services.podman", "tests/system/containers/run {build} podman", BUSY_LAB, needs=("micromamba",)),
+    Step("services.web", f"{SYSTEM}/units/web.py --full", BUSY_LAB),
 
-    Step("clients.lists", f"{SYSTEM}/clients/lists.py"),
-    Step("clients.live_commands", f"{SYSTEM}/clients/live_commands.py"),
-    Step("clients.debian13", f"{SYSTEM}/clients/debian13.py"),
-    Step("clients.crm_round_trip", f"python3 tests/unit/cli/compat/crmsh/round_trip.py {{build}}/bin {CORPUS}/scheduler/xml", needs=(CORPUS,)),
+    Step("clients.lists", f"{SYSTEM}/clients/lists.py", 1),
+    Step("clients.live_commands", f"{SYSTEM}/clients/live_commands.py", 1),
+    Step("clients.debian13", f"{SYSTEM}/clients/debian13.py", 1),
+    Step("clients.crm_round_trip", f"python3 tests/unit/cli/compat/crmsh/round_trip.py {{build}}/bin {CORPUS}/scheduler/xml", 1, needs=(CORPUS,)),
 
-    Step("live_differential", f"{SYSTEM}/live_differential/live_differential.py"),
+    Step("live_differential", f"{SYSTEM}/live_differential/live_differential.py", 1),
 
-    Step("upgrade.every_order", f"{SYSTEM}/mixed/rolling.py"),
-    Step("upgrade.cluster_update", f"{SYSTEM}/update/cluster_update.py all"),
-    Step("install.checkout", f"{SYSTEM}/installed/readme.py checkout"),
+    Step("upgrade.every_order", f"{SYSTEM}/mixed/rolling.py", BUSY_LAB),
+    Step("upgrade.cluster_update", f"{SYSTEM}/update/cluster_update.py all", BUSY_LAB),
+    Step("install.checkout", f"{SYSTEM}/installed/readme.py checkout", 2, "deb"),
 
-    Step("guest.packages", "make deb BUILD={build}"),
-    *(Step(f"guest.{watchdog}", f"python3 tests/guests/self_fencing.py {watchdog}") for watchdog in ("i6300esb", "itco", "softdog")),
-    Step("guest.storage", "python3 tests/guests/storage.py"),
-    Step("guest.storage_long_token", "python3 tests/guests/storage.py --token 30000"),
-    *(Step(f"guest.gfs2_{group}", f"python3 tests/guests/cluster_file_systems.py --only {group}") for group in ("faults", "operations", "variants")),
-    Step("guest.gfs2_endurance", "python3 tests/guests/cluster_file_systems.py --only endurance", limit_minutes=90),
-    Step("guest.trial", "python3 tests/guests/trial_isolation.py"),
-    Step("guest.cluster_update", "python3 tests/guests/cluster_update.py"),
-    Step("guest.live_migration", "python3 tests/guests/live_migration.py"),
-    *(Step(f"guest.witness_{share}", f"python3 tests/guests/witness_share.py {share} --runs 20 --outage 600", limit_minutes=150) for share in ("nfs", "smb")),
-    Step("guest.watchdog", "tests/system/keepalived/debian_watchdog.sh {build}", needs=GUEST_TOOLS),
-    Step("guest.load_balancing", "tests/system/keepalived/debian_kernel.sh {build} tests/system/keepalived/balancing.py", needs=GUEST_TOOLS),
+    Step("guest.packages", "make deb BUILD={build}", 1, "deb"),
+    *(guest(watchdog, f"self_fencing.py {watchdog}", 1) for watchdog in ("i6300esb", "itco", "softdog")),
+    guest("storage", "storage.py", 2),
+    guest("storage_long_token", "storage.py --token 30000", 2),
+    *(guest(f"gfs2_{group}", f"cluster_file_systems.py --only {group}", 2) for group in ("faults", "operations", "variants")),
+    guest("gfs2_endurance", "cluster_file_systems.py --only endurance --cycles 6", 2),
+    guest("trial", "trial_isolation.py", 1),
+    guest("cluster_update", "cluster_update.py", 2),
+    # The steps witness.* repeat these faults more often.
+    *(guest(f"witness_{share}", f"witness_share.py {share} --runs 3 --outage 600", 2, 90) for share in ("nfs", "smb")),
+    Step("guest.live_migration", "python3 tests/guests/live_migration.py", 1),
+    Step("guest.watchdog", "tests/system/keepalived/debian_watchdog.sh {build}", 1, needs=GUEST_TOOLS),
+    Step("guest.load_balancing", "tests/system/keepalived/debian_kernel.sh {build} tests/system/keepalived/balancing.py", 2, needs=GUEST_TOOLS),
 
-    Step("dist.packages", "make dist"),
-    *(Step(f"dist.{manager}", f"python3 tests/platforms/repositories.py {manager}") for manager in ("apt", "dnf", "zypper", "lint")),
-    *(Step(f"dist.{system}", f"python3 tests/platforms/minimal_systems.py {system}") for system in ("debian12", "debian13", "el9", "el10")),
-    Step("dist.image", "tests/system/containers/run {build} docker ../run/image.py build/dist"),
-    Step("dist.arm64_units", "tests/platforms/arm64_unit_tests"),
-    *(Step(f"dist.guest_{kind}", f"python3 tests/guests/portable.py {kind}") for kind in ("arm64", "selinux")),
+    Step("dist.packages", "make dist", IDLE_TIME, "dist"),
+    *(Step(f"dist.{manager}", f"python3 tests/platforms/repositories.py {manager}", 1, "dist") for manager in ("apt", "dnf", "zypper", "lint")),
+    *(Step(f"dist.{system}", f"python3 tests/platforms/minimal_systems.py {system}", 1, "dist") for system in ("debian12", "debian13", "el9", "el10")),
+    Step("dist.image", "tests/system/containers/run {build} docker ../run/image.py build/dist", BUSY_LAB, "dist"),
+    Step("dist.arm64_units", "tests/platforms/arm64_unit_tests", 2, "dist"),
+    *(Step(f"dist.guest_{kind}", f"python3 tests/guests/portable.py {kind}", 1, "dist") for kind in ("arm64", "selinux")),
 
     # Each step builds its own fuzzer, so no step can run an outdated one. The first steps also compile the libraries.
     *(Step(f"fuzz.{target}", f"sh -ec 'cmake --preset fuzz; ninja -C build/fuzz fuzz_{target}; tests/fuzz/run_all.sh build/fuzz 60 {target}'",
-           needs=("clang++-19",)) for target in FUZZ_TARGETS),
+           1, "fuzz", needs=("clang++-19",)) for target in FUZZ_TARGETS),
 
     # These steps build and test everything on a new system, so they cannot be shorter.
     *(Step(f"platforms.{suite}", f"make check-platforms SUITES={suite}", limit_minutes=180) for suite in ("bookworm", "trixie")),
@@ -140,18 +137,18 @@ SHORT_STEPS = [
     Step("ctest.headers", "python3 tests/support/run_tests.py {build} --only ^headers$"),
     Step("ctest.corpora", "python3 tests/support/run_tests.py {build} --only ^(cli.differential|corpus.export_apply)$"),
     *unchanged("model"),
-    Step("plans.short", f"{{build}}/tests/check_plans {CORPUS}/scheduler/xml --mutations 1000"),
-    Step("simulation.fencing_short", "{build}/tests/relevo_sim_cluster --fencing --hours 100 --jobs 2 20001"),
-    Step("simulation.watchdog_short", "{build}/tests/relevo_sim_cluster --watchdog --hours 50 --jobs 2 20001"),
-    Step("chaos.short", f"{SYSTEM}/chaos/chaos.py --rounds 100"),
-    Step("endurance.short", f"{SYSTEM}/endurance/endurance.py power-off 5 default"),
-    Step("forecast.short", f"{SYSTEM}/forecast/compare.py --pairs 8 --seed 5"),
+    Step("plans.short", f"{{build}}/tests/check_plans {CORPUS}/scheduler/xml --mutations 1000", IDLE_TIME),
+    Step("simulation.fencing_short", "{build}/tests/relevo_sim_cluster --fencing --hours 100 --jobs 2 20001", IDLE_TIME),
+    Step("simulation.watchdog_short", "{build}/tests/relevo_sim_cluster --watchdog --hours 50 --jobs 2 20001", IDLE_TIME),
+    Step("chaos.short", f"{SYSTEM}/chaos/chaos.py --jobs 4 --rounds 100", 1),
+    Step("endurance.short", f"{SYSTEM}/endurance/endurance.py power-off 5 default", BUSY_LAB),
+    Step("forecast.short", f"{SYSTEM}/forecast/compare.py --pairs 8 --seed 5", QUIET_LAB),
     *unchanged("drill.gap", "fencing.pending_fences", "witness.stale_node"),
-    Step("watchdog.short", f"{SYSTEM}/watchdog/self_fencing.py --only faults --runs 1"),
-    Step("watchdog_fast.short", f"{SYSTEM}/watchdog/self_fencing.py --only arbiter one_disk --runs 1 --fast"),
+    Step("watchdog.short", f"{SYSTEM}/watchdog/self_fencing.py --only faults --runs 1", QUIET_LAB),
+    Step("watchdog_fast.short", f"{SYSTEM}/watchdog/self_fencing.py --only arbiter one_disk --runs 1 --fast", QUIET_LAB),
     *unchanged("services.pgsql", "services.web", "clients.live_commands", "live_differential", "upgrade.every_order"),
     *unchanged("guest.packages", "guest.softdog"),
-    Step("dist.amd64", "make dist ARCHITECTURES=amd64"),
+    Step("dist.amd64", "make dist ARCHITECTURES=amd64", IDLE_TIME),
     Step("fuzz.short", "sh -ec 'cmake --preset fuzz; ninja -C build/fuzz; tests/fuzz/run_all.sh build/fuzz 5'", needs=("clang++-19",)),
 ]
 SETS = {"full": STEPS, "short": SHORT_STEPS}

@@ -10,8 +10,9 @@ import unittest
 from pathlib import Path
 from typing import Any
 
+from schedule import BUSY_LAB, IDLE_TIME, WHOLE_MACHINE, Step, startable
 from soak import PYTHON_PATH, wait_for
-from steps import SHORT_STEPS, SOURCE, STEPS, Step
+from steps import SHORT_STEPS, SOURCE, STEPS
 
 HERE = Path(__file__).resolve().parent
 # Simulates a test with a slow cleanup. On SIGTERM, the parent shell exits immediately, and its child deletes build/lab 0.2 s later.
@@ -38,7 +39,7 @@ class Runner(unittest.TestCase):
 
     def start(self, steps: list[Step], *options: str) -> subprocess.Popen[str]:
         # A caller that runs in the background passes on an ignored SIGINT.
-        program = ("import signal, sys; from soak import Path, Step, main; signal.signal(signal.SIGINT, signal.SIG_DFL); "
+        program = ("import signal, sys; from math import inf; from soak import Path, Step, main; signal.signal(signal.SIGINT, signal.SIG_DFL); "
                    f"sys.exit(main({ {'full': steps, 'short': steps[:1]}!r}, Path({str(self.source)!r})))")
         process = subprocess.Popen([sys.executable, "-c", program, self.source / "build/release", *options],
                                    cwd=HERE, stdout=subprocess.PIPE, text=True)
@@ -80,6 +81,28 @@ class Runner(unittest.TestCase):
             self.assertEqual(len(self.runs()), runs)
         self.soak([counted("good")], "--restart")
         self.assertEqual(len(self.runs()), 3)
+
+    def test_after_a_fix_the_kept_results_name_their_commit(self) -> None:
+        steps = [counted("affected"), counted("other")]
+        self.soak(steps)
+        first = self.git("rev-parse", "HEAD")
+        (self.source / "fix").touch()
+        self.git("add", ".")
+        self.git("commit", "-m", "Fix")
+        summary = self.start(steps, "--keep", "--restart", "--only", "affected").communicate()[0]
+        self.assertEqual(re.findall(r"passed +(\w+) .*at commit (\w+)", summary), [("other", first[:8])])
+        self.soak(steps)
+        self.assertEqual(self.runs(), ["affected", "other", "affected", "other"])
+
+    def test_steps_that_fit_run_at_the_same_time(self) -> None:
+        steps = [Step(own, f"sh -c 'touch build/{own}; until [ -e build/{other} ]; do sleep 0.1; done'", BUSY_LAB, limit_minutes=1)
+                 for own, other in ("ab", "ba")]
+        self.assertEqual(self.soak(steps, "--jobs", "1"), (0, "2 passed, 0 failed, 0 skipped"))
+
+    def test_the_limit_of_a_step_on_idle_time_runs_only_while_it_is_alone(self) -> None:
+        self.soak([Step("lab", "sleep 2", BUSY_LAB), Step("endless", "sleep 600", IDLE_TIME, limit_minutes=0.002)])
+        self.assertEqual(self.outcomes(), ["passed", "failed"])
+        self.assertGreaterEqual(self.results()["steps"]["endless"]["seconds"], 1)
 
     def test_the_sets_share_their_results(self) -> None:
         steps = [counted("both"), counted("long")]
@@ -125,6 +148,31 @@ class Runner(unittest.TestCase):
             self.assertIn("2 of 3 steps were not run", process.communicate()[0])
             self.assertEqual((process.returncode, lab.exists()), (1, False))
             self.assertEqual((self.outcomes(), self.runs()), (["passed", "not run", "not run"], ["first"]))
+
+
+class Schedule(unittest.TestCase):
+    def started(self, pending: list[float], running: list[float], processors: float = 2) -> list[float]:
+        steps = [[Step("step", "true", share) for share in shares] for shares in (pending, running)]
+        return [step.processors for step in startable(steps[0], steps[1], processors)]
+
+    def test_small_steps_fill_the_free_processors(self) -> None:
+        self.assertEqual(self.started([2, 0.5, 1, 0.5, 0.25], [1]), [0.5, 0.5])
+
+    def test_one_step_at_a_time_uses_the_idle_time(self) -> None:
+        self.assertEqual(self.started([IDLE_TIME, IDLE_TIME, 2], []), [IDLE_TIME, 2])
+
+    def test_a_step_that_needs_the_whole_machine_runs_alone(self) -> None:
+        self.assertEqual(self.started([WHOLE_MACHINE], [IDLE_TIME]), [])
+        self.assertEqual(self.started([WHOLE_MACHINE, IDLE_TIME, 0.25], [], 64), [WHOLE_MACHINE])
+
+    def test_a_small_machine_runs_every_step(self) -> None:
+        self.assertEqual(self.started([2, 0.25], [], 1), [2])
+        self.assertEqual(self.started([0.25, IDLE_TIME, 0.25], [], 0), [0.25])
+
+    def test_no_step_overtakes_another_one_of_its_series(self) -> None:
+        build, install = Step("build", "true", 2, "deb"), Step("install", "true", 1, "deb")
+        self.assertEqual(startable([build, install], [Step("lab", "true", 1)], 2), [])
+        self.assertEqual(startable([install], [build], 8), [])
 
 
 class Table(unittest.TestCase):

@@ -23,6 +23,9 @@ def lower_priority() -> None:
 def main() -> int:
     if len(sys.argv) < 2:
         sys.exit(__doc__)
+    if os.getsid(0) == os.getpid():  # The caller has made the session, and signals its process group.
+        lower_priority()
+        os.execvp(sys.argv[1], sys.argv[1:])
     child = subprocess.Popen(sys.argv[1:], stdin=subprocess.DEVNULL, start_new_session=True, preexec_fn=lower_priority)
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, lambda *_: os.killpg(child.pid, signal.SIGTERM))
