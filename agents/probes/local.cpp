@@ -24,7 +24,7 @@ bool is_zombie(const std::string& process) {
 
 /// The host sees the processes of a trial start. Inside the trial, their cgroups do not have its name.
 bool is_in_trial(const std::string& process) {
-  return io::read_file(process + "/cgroup", 1U << 16).value_or("").find(std::string("/") + model::trial_unit + "/") !=
+  return io::read_file(process + "/cgroup", 1U << 16).value_or("").find(fmt::format("/{}/", model::trial_unit)) !=
          std::string::npos;
 }
 
