@@ -90,6 +90,9 @@ bool locks_former_primary(const Plan& plan, const scheduler::Action& action) {
 
 std::string list_of(const std::set<std::string>& names) { return join(std::vector(names.begin(), names.end()), ", "); }
 
+/// For each resource, the node that gets a promotion score.
+using PromotionScores = std::map<std::string, std::string>;
+
 class Predictor {
  public:
   Predictor(const cib::Document& document, const Conditions& conditions, Replanning replanning)
@@ -129,6 +132,11 @@ class Predictor {
     if (event.kind == EventKind::start) arm_watchdogs_of_new_members(document(), time_);
     if (is_fence) result_.fenced.insert(*node);
     return {};
+  }
+
+  void assume(const PromotionScores& scores) {
+    for (const auto& [resource, node] : scores)
+      StatusWriter(document().root(), time_).set_transient(node, "master-" + resource, "1");
   }
 
   Forecast run() && {
@@ -406,10 +414,12 @@ class Predictor {
 };
 
 Result<Forecast> run_events(const cib::Document& document, const Conditions& conditions,
-                            const std::vector<SimulatedEvent>& events, Replanning replanning) {
+                            const std::vector<SimulatedEvent>& events, Replanning replanning,
+                            const PromotionScores& scores = {}) {
   Predictor predictor(document, conditions, replanning);
   for (const auto& event : events)
     if (auto applied = predictor.apply(event); !applied) return pass(applied.error());
+  predictor.assume(scores);
   return std::move(predictor).run();
 }
 
@@ -436,6 +446,18 @@ void add_alternatives(const Result<Forecast>& other, Forecast& result) {
         if (!first->second.active.contains(node)) result.open_placements[resource].insert(node);
 }
 
+/// A clone that starts without a promotion score has no primary in the forecast. Its agent can set a score before the
+/// other resources have started, and the load of the primary's dependents then changes their placement.
+void add_early_promotions(const cib::Document& document, const Conditions& conditions,
+                          const std::vector<SimulatedEvent>& events, Forecast& result) {
+  std::map<std::string, PromotionScores> by_node;
+  for (const auto& [resource, nodes] : result.running)
+    if (result.open_promotions.contains(resource) && nodes.promoted.empty())
+      for (const auto& node : nodes.active) by_node[node].emplace(resource, node);
+  for (const auto& [node, scores] : by_node)
+    add_alternatives(run_events(document, conditions, events, Replanning::after_transition, scores), result);
+}
+
 }  // namespace
 
 Result<Forecast> predict(const cib::Document& document, const Conditions& conditions,
@@ -447,6 +469,7 @@ Result<Forecast> predict(const cib::Document& document, const Conditions& condit
   for (const auto replanning : {Replanning::after_stops, Replanning::after_failures})
     if (can_end_early(*result, replanning))
       add_alternatives(run_events(document, conditions, events, replanning), *result);
+  add_early_promotions(document, conditions, events, *result);
   // A node that returns while it is being fenced becomes eligible only after the other nodes have begun the recovery.
   if (events.size() == 1 && is_return_of_unfenced_node(document, events.front(), conditions.now)) {
     const auto run = [&](const cib::Document& from, EventKind kind) {

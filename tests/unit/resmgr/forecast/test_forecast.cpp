@@ -193,6 +193,19 @@ TEST_CASE("forecast: the recovery can begin without a node that returns while it
   CHECK(outcome.open_placements.at("a") == Names{"n2"});
 }
 
+TEST_CASE("forecast: an early promotion can change where an unrelated resource starts") {
+  const auto database = R"(<clone id="c"><meta_attributes id="c-meta">)" + pairs_of("c", {{"promotable", "true"}}) +
+                        "</meta_attributes>" + service("db") + "</clone>";
+  TestCluster cluster(3, service("address") + service("b") + service("a") + database);
+  const std::string rule =
+      R"(<rsc_colocation id="r" rsc="address" with-rsc="c" with-rsc-role="Promoted" score="INFINITY"/>)";
+  cluster.document.section("constraints").append_buffer(rule.data(), rule.size());
+  cluster.happen({{EventKind::kill, "n2"}, {EventKind::kill, "n3"}});
+  const auto outcome = cluster.what_if({{EventKind::start, "n2"}});
+  CHECK(outcome.running.at("b").active == Names{"n1"});
+  CHECK(outcome.open_placements.at("b") == Names{"n2"});
+}
+
 TEST_CASE("forecast: a fence needs a majority of the SBD disks") {
   const auto [disks, works] = GENERATE(table<const char*, bool>(
       {{"", true}, {"1/1", true}, {"0/1", false}, {"1/2", false}, {"2/3", true}, {"1/3", false}}));
