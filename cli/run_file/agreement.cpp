@@ -20,9 +20,12 @@ Status check_transition(const config::ClusterConfig& current, const File& file) 
     return fail(msg::run::fixed_key("port", port));
   auto added = file.nodes;
   std::vector<std::string> changed;
-  for (const auto& node : current.nodes)
-    if (const auto entry = added.extract(node.name); !entry || entry.mapped() != node.addresses)
-      changed.push_back(node.name);
+  for (const auto& node : current.nodes) {
+    const auto entry = added.extract(node.name);
+    // That node would keep its stored address, under which the others no longer know it.
+    if (entry && entry.mapped() != node.addresses) return fail(msg::run::node_address_changed(node.name));
+    if (!entry) changed.push_back(node.name);
+  }
   for (const auto& [name, addresses] : added) changed.push_back(name);
   // If two lists differ in one node, any majority of one shares a node with any majority of the other.
   return changed.size() <= 1 ? Status() : fail(msg::run::several_nodes_changed(join(changed, ", ")));

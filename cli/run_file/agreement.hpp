@@ -26,7 +26,7 @@ struct Partition {
   std::map<std::string, std::string> announcements;  ///< by node
 };
 
-/// Errors: the file changes the name, the port, or more than one node of `current`.
+/// Errors: the file changes the name, the port, the address of a node, or more than one node of `current`.
 Status check_transition(const config::ClusterConfig& current, const File& file);
 /// Succeeds if the file may be applied now. Errors: what the cluster is waiting for.
 Status check_agreement(const config::ClusterConfig& current, const File& file, const Partition& partition);

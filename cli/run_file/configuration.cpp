@@ -2,6 +2,7 @@
 #include "cli/run_file/configuration.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <set>
 
 #include "cli/run_file/agreement.hpp"
@@ -25,7 +26,21 @@ edit::NewResource resource_of(const std::string& address, const AddressGroup& gr
                           group.runs_without_quorum ? vip::QuorumNeed::never : vip::QuorumNeed::from_three_nodes);
 }
 
-std::string first_id(const AddressGroup& group) { return resource_of(group.addresses.front(), group).id; }
+std::string constraint_id(const std::string& name) { return fmt::format("{}-{}", record_set, name); }
+
+bool is_follower(const cib::Document& document, const std::string& id) {
+  return !xml::child(document.section("constraints"), "rsc_colocation", constraint_id(id + "-together")).empty();
+}
+
+/// Returns the ID of the address that the others of its group follow. That is one which exists already, if possible,
+/// because the running addresses would otherwise move to wherever a new one starts.
+std::string leader_of(const cib::Document& document, const AddressGroup& group) {
+  const auto leader = std::ranges::min(group.addresses, {}, [&](const std::string& address) {
+    const auto id = resource_of(address, group).id;
+    return std::pair(xml::find(document.section("resources"), "primitive", id).empty(), is_follower(document, id));
+  });
+  return resource_of(leader, group).id;
+}
 
 std::set<std::string> ids_of(const File& file) {
   std::set<std::string> ids;
@@ -67,33 +82,50 @@ void write_address(edit::Draft& draft, const std::string& address, const Address
                                              vip::quorum_meta(vip::QuorumNeed::from_three_nodes).first}));
 }
 
-/// Adds the IDs of the group's constraints to `written`.
-void write_group(edit::Draft& draft, const AddressGroup& group, std::set<std::string>& written) {
-  const auto add_constraint = [&](const char* tag, const std::string& name, const edit::Pairs& attributes) {
-    const auto id = fmt::format("{}-{}", record_set, name);
-    const auto constraint = vip::element(draft.section("constraints"), tag, id);
-    for (const auto& [key, value] : attributes) xml::set_attribute(constraint, key, value);
-    written.insert(id);
-  };
-  const auto first = first_id(group);
-  auto score = preference_step * static_cast<int>(group.preferred_nodes.size());
-  // Without any stickiness, the scheduler could move this address to balance a new one.
-  write_address(draft, group.addresses.front(), group, group.stays ? score + preference_step : 1);
+/// Returns the ID of the constraint.
+std::string write_constraint(edit::Draft& draft, const char* tag, const std::string& name,
+                             const edit::Pairs& attributes) {
+  const auto constraint = vip::element(draft.section("constraints"), tag, constraint_id(name));
+  for (const auto& [key, value] : attributes) xml::set_attribute(constraint, key, value);
+  return constraint_id(name);
+}
+
+int highest_preference(const AddressGroup& group) {
+  return preference_step * static_cast<int>(group.preferred_nodes.size());
+}
+
+/// Returns the IDs of the constraints.
+std::set<std::string> write_preferences(edit::Draft& draft, const AddressGroup& group, const std::string& leader) {
+  std::set<std::string> written;
+  auto score = highest_preference(group);
   for (const auto& node : group.preferred_nodes) {
-    add_constraint("rsc_location", fmt::format("{}-on-{}", first, node),
-                   {{"rsc", first}, {"node", node}, {"score", std::to_string(score)}});
+    written.insert(write_constraint(draft, "rsc_location", fmt::format("{}-on-{}", leader, node),
+                                    {{"rsc", leader}, {"node", node}, {"score", std::to_string(score)}}));
     score -= preference_step;
+  }
+  return written;
+}
+
+/// Returns the IDs of the group's constraints.
+std::set<std::string> write_group(edit::Draft& draft, const AddressGroup& group, const std::string& leader) {
+  // A former follower has no check rule yet, so its preferences alone would move it to a node whose checks fail.
+  const bool waits_for_rule = !group.checks.empty() && is_follower(draft.document(), leader);
+  auto written = waits_for_rule ? std::set<std::string>() : write_preferences(draft, group, leader);
+  // Without any stickiness, the scheduler could move the group to balance a new one.
+  const int stickiness = group.stays ? highest_preference(group) + preference_step : 1;
+  for (const auto& address : group.addresses) {
+    const auto id = resource_of(address, group).id;
+    // The stickiness of a colocated resource would count toward that of the leader.
+    write_address(draft, address, group, id == leader ? stickiness : 0);
+    if (id != leader)
+      written.insert(write_constraint(draft, "rsc_colocation", id + "-together",
+                                      {{"rsc", id}, {"with-rsc", leader}, {"score", "INFINITY"}}));
   }
   std::vector<std::string> scripts;
   scripts.reserve(group.checks.size());
   for (const auto& check : group.checks) scripts.push_back(vip::script_for(check).value_or(""));
-  if (!scripts.empty() || !vip::checks_of(draft.document(), first).empty()) vip::set_checks(draft, first, scripts);
-  for (std::size_t i = 1; i < group.addresses.size(); ++i) {
-    const auto id = resource_of(group.addresses[i], group).id;
-    // The stickiness of a colocated resource would count toward that of the first address.
-    write_address(draft, group.addresses[i], group, 0);
-    add_constraint("rsc_colocation", id + "-together", {{"rsc", id}, {"with-rsc", first}, {"score", "INFINITY"}});
-  }
+  if (!scripts.empty() || !vip::checks_of(draft.document(), leader).empty()) vip::set_checks(draft, leader, scripts);
+  return written;
 }
 
 Result<cib::Document> applied(const cib::Document& document, const edit::Draft& draft, WallTime now) {
@@ -136,13 +168,15 @@ void write_file(edit::Draft& draft, const File& file) {
   const auto before = agreed_file(draft.document()).value_or(File());
   auto removed = ids_of(before);
   for (const auto& id : ids_of(file)) removed.erase(id);
-  std::set<std::string> written, firsts;
-  for (const auto& group : file.groups) {
-    write_group(draft, group, written);
-    firsts.insert(first_id(group));
-  }
+  std::set<std::string> written, former_leaders;
   for (const auto& group : before.groups)
-    if (!group.checks.empty() && !firsts.contains(first_id(group))) vip::set_checks(draft, first_id(group), {});
+    if (!group.checks.empty()) former_leaders.insert(leader_of(draft.document(), group));
+  for (const auto& group : file.groups) {
+    const auto leader = leader_of(draft.document(), group);
+    written.merge(write_group(draft, group, leader));
+    former_leaders.erase(leader);
+  }
+  for (const auto& id : former_leaders) vip::set_checks(draft, id, {});
   std::vector<std::string> obsolete;
   for (const auto& constraint : draft.section("constraints").children()) {
     const auto id = vip::id_of(constraint);
@@ -165,9 +199,25 @@ void write_file(edit::Draft& draft, const File& file) {
 std::vector<std::string> addresses_without_check_rule(const cib::Document& document, const File& file) {
   std::vector<std::string> ids;
   for (const auto& group : file.groups)
-    if (auto id = first_id(group); !vip::checks_of(document, id).empty() && !vip::has_check_constraint(document, id))
+    if (auto id = group.checks.empty() ? "" : leader_of(document, group);
+        !id.empty() && !vip::checks_of(document, id).empty() && !vip::has_check_constraint(document, id))
       ids.push_back(std::move(id));
   return ids;
+}
+
+void add_check_rule(edit::Draft& draft, const File& file, const std::string& id) {
+  vip::add_check_constraint(draft, id);
+  for (const auto& group : file.groups)
+    if (std::ranges::any_of(group.addresses, [&](const auto& one) { return resource_of(one, group).id == id; }))
+      write_preferences(draft, group, id);
+}
+
+std::uint64_t first_config_version(const File& file, FirstCib kind) {
+  constexpr auto range = agreed_config_version / 2;
+  const auto digest = digest_of(cluster_conf_text(file, "", 0));
+  std::uint64_t number = 0;
+  std::from_chars(digest.data(), digest.data() + digest.size(), number, 16);
+  return number % range + (kind == FirstCib::with_addresses ? range : 0);
 }
 
 Result<cib::Document> first_cib(const File& file, FirstCib kind, WallTime now) {

@@ -14,7 +14,7 @@ namespace relevo::cli::run_file {
 
 inline constexpr std::size_t max_file_size = 256U << 10, max_nodes = 32, max_addresses = 256, max_checks = 20;
 
-/// Virtual IPs that move together. The first one has the preferences and the checks, and the others follow it.
+/// Virtual IPs that move together. One of them has the preferences and the checks, and the others follow it.
 struct AddressGroup {
   std::vector<std::string> addresses{};  ///< each is `IP` or `IP/PREFIX`
   std::string nic{};

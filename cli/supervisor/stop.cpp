@@ -13,9 +13,7 @@
 #include "common/message/codes/supervisor.hpp"
 
 namespace relevo::cli::supervisor {
-namespace {
 
-/// Resources that the last resource manager did not stop, by its own list; one line.
 std::string left_here(const io::Root& root) {
   io::ChildSpec spec;
   spec.program = io::installation().daemons + "/" + daemon_names[resmgrd];
@@ -25,6 +23,8 @@ std::string left_here(const io::Root& root) {
   const auto result = io::run_and_wait(spec);
   return result.exit_code == 0 ? join(words(result.out), ", ") : std::string();
 }
+
+namespace {
 
 /// Stopping may take as long as the slowest resource: whoever waits is told for what.
 bool wait_for_end(const io::Root& root, const std::function<bool()>& is_over) {

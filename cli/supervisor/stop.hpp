@@ -6,6 +6,9 @@
 
 namespace relevo::cli::supervisor {
 
+/// Returns the resources that the last resource manager did not stop, separated by commas.
+[[nodiscard]] std::string left_here(const io::Root& root);
+
 /// Stops the resources and the daemons of this node. Prints the result and returns the exit code.
 /// With `if_running`, a cluster that is already stopped is not an error.
 int stop_local_node(const io::Root& root, bool if_running);

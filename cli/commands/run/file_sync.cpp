@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "cli/cluster_admin/new_cluster.hpp"
-#include "cli/commands/run/node_setup.hpp"
+#include "cli/commands/run/address_probe.hpp"
 #include "cli/node_admin/node_list.hpp"
 #include "cli/run_file/agreement.hpp"
 #include "cli/run_file/configuration.hpp"
@@ -13,9 +13,9 @@
 #include "cli/session/node_removal.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/ring.hpp"
+#include "common/io/file.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/run.hpp"
-#include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/priorities.hpp"
 
 namespace relevo::cli::run {
@@ -25,18 +25,22 @@ constexpr std::chrono::seconds request_timeout{5}, retry_delay{5}, probe_interva
 /// A node in standby publishes no results of checks.
 constexpr std::chrono::seconds check_results_timeout{15};
 
+std::string loaded_path(const io::Root& root) { return root.prefix + "/loaded"; }
+
 }  // namespace
 
 FileSync::FileSync(io::Root root, std::optional<run_file::File> file) : root_(std::move(root)) {
   if (!file) return;
   propose(std::move(*file));
   was_reloaded_ = false;
+  loaded_ = io::read_file(loaded_path(root_)).value_or("");
 }
 
 void FileSync::propose(run_file::File file) {
   digest_ = run_file::digest_of(run_file::shared_text(file));
   file_ = std::move(file);
   was_reloaded_ = true;
+  loaded_.clear();
   reported_ = {};
   next_attempt_ = {};
 }
@@ -55,7 +59,8 @@ bool FileSync::poll() {
   }
   const bool is_in_effect = file_ && run_file::digest_of(agreed_text_) == digest_;
   if (is_in_effect) was_reloaded_ = false;
-  is_new_ = file_ && !is_in_effect && (was_reloaded_ || !run_file::was_replaced(session_->document(), digest_));
+  is_new_ = file_ && !is_overtaken() && !is_in_effect &&
+            (was_reloaded_ || !run_file::was_replaced(session_->document(), digest_));
   if (is_in_effect) report(Level::notice, msg::run::file_in_effect(digest_));
   if (file_ && !announce()) return true;
   if (Clock::now() < next_attempt_) return false;
@@ -71,6 +76,16 @@ bool FileSync::poll() {
     if (const auto applied = apply_file(); !applied)
       report(Level::warning, msg::run::following_cluster(applied.error().reason));
   return is_new_ || rules_missing_since_.has_value();
+}
+
+bool FileSync::is_overtaken() {
+  const auto current = digest_ + " " + run_file::digest_of(agreed_text_);
+  if (!loaded_.starts_with(digest_)) {
+    loaded_ = current;
+    if (const auto written = io::write_file_durably(loaded_path(root_), loaded_, 0644); !written)
+      log::write(Level::warning, written.error().reason);
+  }
+  return agreed_ && loaded_ != current;
 }
 
 Status FileSync::announce() {
@@ -99,11 +114,12 @@ Status FileSync::apply_file() {
         !safe)
       return safe;
   // New nodes can have a quorum of their own, while the cluster that holds the address does not know them yet.
-  if (const auto used = agreed_ ? "" : address_in_use(root_, *file_); !used.empty()) {
+  if (const auto used = agreed_ ? "" : address_in_use(*file_); !used.empty()) {
     next_attempt_ = Clock::now() + probe_interval;
+    holder_gone_at_ = Clock::now() + holder_timeout;
     return fail(msg::run::address_in_use(used));
   }
-  if (snapshot.dc != snapshot.local_node) return {};
+  if (snapshot.dc != snapshot.local_node || Clock::now() < holder_gone_at_) return {};
   auto done = commit([this](edit::Draft& draft) { run_file::write_file(draft, *file_); });
   if (!done) next_attempt_ = Clock::now() + retry_delay;
   return done;
@@ -113,11 +129,10 @@ Status FileSync::update_membership() {
   const auto file = session::read_config_file(root_);
   const auto config = file ? config::parse_cluster_config(file->text, file->path) : pass(file.error());
   if (!config) return pass(config.error());
-  // Adding the UUID raises config_version. A new node, whose cluster.conf has version 0, then adopts that of the
-  // cluster.
   const auto found = config->raw.find("totem.cluster_uuid");
   const auto uuid = found == config->raw.end() ? cluster_admin::generate_cluster_uuid() : found->second;
-  const auto text = run_file::cluster_conf_text(*agreed_, uuid, config->totem.config_version);
+  const auto text = run_file::cluster_conf_text(
+      *agreed_, uuid, std::max(config->totem.config_version, run_file::agreed_config_version));
   const auto wanted = config::parse_cluster_config(text, file->path);
   if (!wanted) return pass(wanted.error());
   if (wanted->raw != config->raw) {
@@ -145,7 +160,7 @@ Status FileSync::add_check_rules() {
                                  [&](const auto& node) { return node.member && !published.contains(node.name); });
     });
   return commit([&](edit::Draft& draft) {
-    for (const auto& id : ids) edit::vip::add_check_constraint(draft, id);
+    for (const auto& id : ids) run_file::add_check_rule(draft, *agreed_, id);
   });
 }
 

@@ -24,10 +24,14 @@ class FileSync {
   bool poll();
   /// Returns the configuration that the cluster had at the last poll(), or else the file of this node.
   [[nodiscard]] const std::optional<run_file::File>& current() const { return agreed_ ? agreed_ : file_; }
+  /// Returns the last valid file of this node.
+  [[nodiscard]] const std::optional<run_file::File>& own_file() const { return file_; }
 
  private:
   using Clock = std::chrono::steady_clock;
 
+  /// Returns whether the cluster has agreed on another file since this node loaded its own.
+  bool is_overtaken();
   Status announce();
   /// Errors: what the cluster is waiting for.
   Status apply_file();
@@ -40,11 +44,12 @@ class FileSync {
   io::Root root_;
   std::optional<run_file::File> file_, agreed_;
   std::string digest_, agreed_text_;
+  std::string loaded_;  ///< the digests of the file, and of the file that was agreed when it was loaded
   bool is_new_ = false;
   bool was_reloaded_ = false;  ///< a SIGHUP has loaded the file, and it has not been in effect since
   std::optional<session::Session> session_;
   std::optional<Clock::time_point> rules_missing_since_;
-  Clock::time_point next_attempt_{};
+  Clock::time_point next_attempt_{}, holder_gone_at_{};
   UserMessage reported_, reported_failure_;
 };
 

@@ -17,13 +17,11 @@
 #include <set>
 
 #include "cli/cluster_admin/vip_cluster.hpp"
-#include "cli/run_file/configuration.hpp"
-#include "cli/session/address_conflicts.hpp"
+#include "cli/commands/run/address_probe.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/running.hpp"
-#include "cli/support/process.hpp"
+#include "cli/supervisor/supervisor.hpp"
 #include "common/base/text.hpp"
-#include "common/io/echo.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
 #include "common/log/log.hpp"
@@ -40,21 +38,15 @@ namespace fs = std::filesystem;
 constexpr std::size_t max_state_directory_length = 64;
 /// No lease of a virtual IP is longer. An address with a longer lifetime belongs to another program. Unit: s.
 constexpr std::uint32_t longest_lease = 10;
-constexpr std::chrono::milliseconds echo_timeout{200};
 constexpr std::string_view run_directory_prefix = "relevo-run.";
 
 /// The daemons can rotate their own copy of the key.
 std::string key_source_path(const io::Root& root) { return root.authkey() + ".source"; }
 
-Address ip_of(const std::string& address) { return parse_ip(address.substr(0, address.find('/'))).value_or(Address{}); }
-
 Status remove_stale_addresses(const io::Root& root, const std::optional<Input>& input) {
-  auto groups = input ? input->file.groups : std::vector<run_file::AddressGroup>();
-  if (const auto stored = io::read_file(root.cib_file()).and_then(cib::Document::parse))
-    std::ranges::copy(run_file::agreed_file(*stored).value_or(run_file::File()).groups, std::back_inserter(groups));
   std::set<std::string> virtual_ips;
-  for (const auto& group : groups)
-    for (const auto& address : group.addresses) virtual_ips.insert(ip_text(ip_of(address)));
+  for (const auto& file : {stored_file(root), input ? input->file : run_file::File()})
+    for (const auto& address : virtual_ips_of(file)) virtual_ips.insert(ip_text(address.ip));
   const auto present = net::addresses();
   if (!present) return pass(present.error());
   for (const auto& address : *present) {
@@ -84,32 +76,12 @@ Status create_run_directory(const io::Root& root) {
   return fail(msg::run::no_memory_directory());
 }
 
-/// Sends an echo request from this host's address in the same network, because IPv6 has no ARP.
-bool is_answered_elsewhere(const Address& ip) {
-  const auto present = net::addresses().value_or(std::vector<net::InterfaceAddress>());
-  const auto source = std::ranges::find_if(
-      present, [&](const auto& own) { return own.ip.family == ip.family && net::in_network(ip, own.ip, own.prefix); });
-  if (source == present.end() || std::ranges::count(present, ip, &net::InterfaceAddress::ip) != 0) return false;
-  auto socket = io::EchoSocket::open(source->ip);
-  if (!socket) return false;
-  socket->ask(ip);
-  return wait_until([&] { return !socket->answers().empty(); }, echo_timeout);
-}
-
 Status write_first_configuration(const io::Root& root, const run_file::File& file) {
-  // The cluster may not know this node yet. With the addresses in its CIB, the node could start them alone.
-  const auto used = address_in_use(root, file);
-  if (!used.empty()) log::write(Level::notice, msg::run::address_in_use(used));
-  const auto document = run_file::first_cib(
-      file, used.empty() ? run_file::FirstCib::with_addresses : run_file::FirstCib::empty, io::local_now().at);
-  if (!document) return pass(document.error());
-  std::error_code ignored;
-  fs::remove_all(fs::path(root.cib_file()).parent_path(), ignored);
   // cluster.conf comes last, because it marks the node as set up.
-  return io::make_directories(fs::path(root.cib_file()).parent_path(), 0750)
-      .and_then([&] { return io::write_file_durably(root.cib_file(), document->disk_text(), 0640); })
-      .and_then(
-          [&] { return io::write_file_durably(root.cluster_conf(), run_file::cluster_conf_text(file, "", 0), 0644); });
+  return write_first_cib(root, file).and_then([&](run_file::FirstCib kind) {
+    const auto text = run_file::cluster_conf_text(file, "", run_file::first_config_version(file, kind));
+    return io::write_file_durably(root.cluster_conf(), text, 0644);
+  });
 }
 
 }  // namespace
@@ -146,17 +118,6 @@ Status check_local_node(const run_file::File& file) {
   return {};
 }
 
-std::string address_in_use(const io::Root& root, const run_file::File& file) {
-  const auto probe = session::address_checker(root.prefix);
-  for (const auto& group : file.groups) {
-    const auto ip = ip_of(group.addresses.front());
-    if (ip.family == Address::Family::v4 ? !probe({ip, group.nic, {}}).responder_mac.empty()
-                                         : is_answered_elsewhere(ip))
-      return group.addresses.front();
-  }
-  return {};
-}
-
 bool lists_stored_node(const io::Root& root, const run_file::File& file) {
   const auto stored = supervisor::check_config(root);
   return stored && std::ranges::any_of(stored->nodes, [&](const auto& node) {
@@ -187,6 +148,34 @@ Result<io::Fd> lock_state_directory(const io::Root& root) {
 
 bool has_stored_configuration(const io::Root& root) { return io::file_exists(root.cluster_conf()); }
 
+bool is_new_node(const io::Root& root) {
+  const auto stored = supervisor::check_config(root);
+  return stored ? !stored->raw.contains("totem.cluster_uuid") : !has_stored_configuration(root);
+}
+
+run_file::File stored_file(const io::Root& root) {
+  const auto stored = io::read_file(root.cib_file()).and_then(cib::Document::parse);
+  return stored ? run_file::agreed_file(*stored).value_or(run_file::File()) : run_file::File();
+}
+
+Result<run_file::FirstCib> write_first_cib(const io::Root& root, const run_file::File& file) {
+  // The cluster may not know this node yet. With the addresses in their CIB, two new nodes could start them.
+  const auto kind = address_in_use(file).empty() ? run_file::FirstCib::with_addresses : run_file::FirstCib::empty;
+  const auto document = run_file::first_cib(file, kind, io::local_now().at);
+  if (!document) return pass(document.error());
+  std::error_code ignored;
+  fs::remove_all(fs::path(root.cib_file()).parent_path(), ignored);
+  return io::make_directories(fs::path(root.cib_file()).parent_path(), 0750)
+      .and_then([&] { return io::write_file_durably(root.cib_file(), document->disk_text(), 0640); })
+      .map([&] { return kind; });
+}
+
+Status hold_resource_manager(const io::Root& root) {
+  return io::make_directories(root.run_dir(), 0755).and_then([&] {
+    return io::write_file_durably(supervisor::resmgr_hold_file(root), "", 0644);
+  });
+}
+
 bool is_other_key(const io::Root& root, const std::string& key) {
   return io::read_file(key_source_path(root), seal::max_key_file).value_or("") != key;
 }
@@ -195,15 +184,14 @@ Status prepare_node(const io::Root& root, const std::optional<Input>& input) {
   // Outside a container, the daemons can outlive this command. The supervisor then adopts them.
   if (supervisor::any_daemon(supervisor::what_runs(root))) return {};
   auto done = remove_stale_addresses(root, input).and_then([&] { return create_run_directory(root); });
+  if (done) done = hold_resource_manager(root);
   if (!done || !input) return done;
   // The daemon refuses a key that is a link or that others can read, as a mounted secret usually is.
   if (is_other_key(root, input->key))
     for (const auto& path : {root.authkey(), key_source_path(root)})
       if (done = io::write_file_durably(path, input->key, 0400); !done) return done;
   // Until the node has been in a partition with quorum, a mistake in its first file may be what keeps it out.
-  const auto stored = supervisor::check_config(root);
-  const bool keeps_stored = stored ? stored->raw.contains("totem.cluster_uuid") : has_stored_configuration(root);
-  return keeps_stored ? Status() : write_first_configuration(root, input->file);
+  return is_new_node(root) ? write_first_configuration(root, input->file) : Status();
 }
 
 void remove_run_directory(const io::Root& root) {

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "cli/run_file/configuration.hpp"
 #include "cli/run_file/file.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/root.hpp"
@@ -21,8 +22,6 @@ Result<Input> read_input(const std::string& path);
 Status check_local_node(const run_file::File& file);
 /// Returns whether the file has the name under which this host was set up, whatever its address.
 [[nodiscard]] bool lists_stored_node(const io::Root& root, const run_file::File& file);
-/// Returns a virtual IP for which another host answers, or an empty string.
-[[nodiscard]] std::string address_in_use(const io::Root& root, const run_file::File& file);
 /// Errors: the process lacks a network capability.
 Status check_capabilities();
 
@@ -30,6 +29,14 @@ Status check_capabilities();
 Result<io::Fd> lock_state_directory(const io::Root& root);
 /// Returns whether the node was set up earlier, and can start without a file.
 [[nodiscard]] bool has_stored_configuration(const io::Root& root);
+/// Returns whether the node has never been in a partition with quorum.
+[[nodiscard]] bool is_new_node(const io::Root& root);
+/// Returns the agreed file of the stored CIB, or an empty one.
+[[nodiscard]] run_file::File stored_file(const io::Root& root);
+/// Replaces the CIB of a new node, and returns its kind. The resource manager must not be running.
+Result<run_file::FirstCib> write_first_cib(const io::Root& root, const run_file::File& file);
+/// Keeps the supervisor from starting the resource manager, until the StartGuard allows it.
+Status hold_resource_manager(const io::Root& root);
 /// Returns whether the key differs from the one with which the daemons were started.
 [[nodiscard]] bool is_other_key(const io::Root& root, const std::string& key);
 /// Removes the addresses that a killed process has left, and creates the files that the daemons need.

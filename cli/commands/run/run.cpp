@@ -11,15 +11,18 @@
 
 #include "cli/commands/run/file_sync.hpp"
 #include "cli/commands/run/node_setup.hpp"
+#include "cli/commands/run/start_guard.hpp"
 #include "cli/run_file/agreement.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/running.hpp"
+#include "cli/supervisor/stop.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
 #include "common/io/installation.hpp"
 #include "common/io/program.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/run.hpp"
+#include "common/message/codes/supervisor.hpp"
 
 namespace relevo::cli::run {
 namespace {
@@ -62,7 +65,7 @@ pid_t start_child(const io::Program& program) {
 class Foreground {
  public:
   Foreground(io::Root root, std::string path, std::optional<run_file::File> file)
-      : root_(std::move(root)), path_(std::move(path)), sync_(root_, std::move(file)) {}
+      : root_(std::move(root)), path_(std::move(path)), sync_(root_, std::move(file)), guard_(root_) {}
 
   int run() {
     while (reap_children()) {
@@ -72,13 +75,16 @@ class Foreground {
         continue;
       }
       if (is_reload_requested.exchange(false)) reload();
+      const auto next_probe = guard_.poll(sync_.own_file());
       const bool is_busy = sync_.poll();
       keep_metrics();
-      if (!is_reload_requested) pause_for(is_busy ? busy_interval : idle_interval);
+      if (!is_reload_requested) pause_for(next_probe.value_or(is_busy ? busy_interval : idle_interval));
     }
     stop_metrics();
+    const auto left = supervisor::left_here(root_);
+    if (!left.empty()) log::write(Level::error, msg::supervisor::resources_not_stopped(left));
     remove_run_directory(root_);
-    if (is_stop_requested) return exit_ok;
+    if (is_stop_requested) return left.empty() ? exit_ok : exit_failed;
     log::write(Level::error, msg::run::daemons_stopped());
     return exit_failed;
   }
@@ -146,6 +152,7 @@ class Foreground {
   io::Root root_;
   std::string path_, metrics_address_ = "off";
   FileSync sync_;
+  StartGuard guard_;
   pid_t metrics_pid_ = 0;
   Clock::time_point supervisor_due_{}, metrics_due_{};
 };

@@ -31,8 +31,8 @@ class Host:
     def shell(self, line: str) -> str:
         return str(self.lab.sh(self.name, "sh", "-ec", f"export RELEVO_ROOT=/var/lib/relevo-run; exec 2>&1; {line}"))
 
-    def write(self, nodes: Sequence[int], *addresses: object) -> None:
-        text = json.dumps({"relevo": 1, "nodes": {f"nodo{n}": f"172.31.0.1{n}" for n in nodes}, "addresses": addresses})
+    def write(self, nodes: Sequence[int], *addresses: object, **settings: object) -> None:
+        text = json.dumps({"relevo": 1, **settings, "nodes": {f"nodo{n}": f"172.31.0.1{n}" for n in nodes}, "addresses": addresses})
         self.shell(f"echo '{text}' > {FILE}")
 
     def start(self) -> None:
@@ -85,6 +85,10 @@ def start_all(hosts: list[Host], *addresses: object) -> None:
         host.wait_for(IN_EFFECT)
 
 
+def wait_for_first_quorum(hosts: list[Host]) -> None:
+    wait_until("the cluster has had quorum", lambda: all("cluster_uuid" in host.shell("cat $RELEVO_ROOT/etc/relevo/cluster.conf") for host in hosts))
+
+
 def failover() -> None:
     with hosts_of(3) as (lab, hosts):
         first, second, _ = hosts
@@ -122,7 +126,7 @@ def failover() -> None:
 def reloads() -> None:
     with hosts_of(2) as (lab, hosts):
         start_all(hosts, f"{VIP}/16")
-        wait_until("the cluster has had quorum", lambda: all("cluster_uuid" in host.shell("cat $RELEVO_ROOT/etc/relevo/cluster.conf") for host in hosts))
+        wait_for_first_quorum(hosts)
         owner = lab.wait_one_owner()
         active, passive = hosts if owner == "nodo1" else reversed(hosts)
         changed = ({"address": f"{VIP}/16", "checks": "file /tmp/healthy"}, {"address": SECOND, "prefer": owner})
@@ -213,17 +217,127 @@ def mistakes() -> None:
 
 
 def ipv6() -> None:
-    """A new node starts before the cluster lists it."""
+    """A new node starts before the cluster lists it, and the holder ignores echo requests."""
     with hosts_of(2) as (_, hosts):
         for number, host in enumerate(hosts, 1):
             host.shell(f"ip address add fd00::{number}/64 dev eth0 nodad")
         start_all(hosts[:1], "fd00::100/64")
         wait_until("the address answers", lambda: "1 received" in hosts[1].shell("ping -c 1 -W 1 fd00::100 || true"))
+        hosts[0].shell("echo 1 > /proc/sys/net/ipv6/icmp/echo_ignore_all")
         hosts[1].write((1, 2), "fd00::100/64")
         hosts[1].start()
         hosts[1].wait_for("another host holds")
         time.sleep(6)  # one of two nodes would start its addresses alone by now
         expect("fd00::100" not in hosts[1].shell("ip -6 address"), "the new node starts no second copy")
+
+
+def other_key() -> None:
+    """The key is replaced on one of two nodes, which then cannot join each other."""
+    with hosts_of(2) as (lab, hosts):
+        first, second = hosts
+        start_all(hosts, {"address": f"{VIP}/16", "prefer": "nodo1"})
+        wait_for_first_quorum(hosts)
+        lab.wait_owner("nodo1")
+        with Ownership(lab) as address:
+            second.stop()
+            second.shell("printf '%064d' 8 > /etc/run/authkey")
+            second.start()
+            time.sleep(7)
+            expect(lab.owners() == ["nodo1"], "the node with another key starts no second copy")
+            second.wait_for("reaches no other node")
+            first.stop()
+            lab.wait_owner("nodo2")
+            first.start()
+            first.wait_for("reaches no other node")
+            expect(first.stop() == 0, "a waiting node stops")
+            first.shell("printf '%064d' 8 > /etc/run/authkey")
+            first.start()
+            lab.wait_owner("nodo1")
+            expect(address.longest_overlap() == 0, "the key is replaced without an overlap")
+
+
+def foreign_holder() -> None:
+    """Another program holds the second address of an entry, as during a migration. It returns once while the node is starting."""
+    with hosts_of(2) as (lab, (first, second)), Ownership(lab) as address:
+        second.shell(f"ip address add {VIP}/16 dev eth0")
+        first.write((1, 2), {"address": [SECOND, f"{VIP}/16"]})
+        first.start()
+        first.wait_for("another host holds")
+        second.shell(f"ip address delete {VIP}/16 dev eth0")
+        first.wait_for("in sync with 1 of 1")
+        second.shell(f"ip address add {VIP}/16 dev eth0")
+        time.sleep(7)
+        second.shell(f"ip address delete {VIP}/16 dev eth0")
+        lab.wait_owner("nodo1")
+        expect(address.longest_overlap() == 0, "the node starts the address only after the other program has released it")
+
+
+def first_files() -> None:
+    """Two new nodes have different timers. They also use the optional keys."""
+    with hosts_of(2) as (lab, hosts):
+        for host, profile in zip(hosts, ("wan", "default")):
+            host.shell("mv /etc/run/authkey /etc/run/key")
+            host.write((1, 2), f"{VIP}/16", profile=profile, name="edge", port=5500, metrics="127.0.0.1:9700", **{"key-file": "key"})
+            host.start()
+            lab.wait_owner("nodo1")
+        hosts[1].wait_for("follows the cluster")
+        wait_for_first_quorum(hosts)
+        stored, sockets = (hosts[1].shell(line) for line in ("cat $RELEVO_ROOT/etc/relevo/cluster.conf", "ss -lntu"))
+        expect("profile: wan" in stored and "cluster_name: edge" in stored and lab.owners() == ["nodo1"], "the second node follows the first one")
+        expect(":5500 " in sockets and "127.0.0.1:9700 " in sockets, "the node uses the ports of the file")
+        hosts[0].stop()
+        lab.wait_owner("nodo2")
+
+
+def overtaken_file() -> None:
+    """A node returns with a file that was never in effect, after the cluster has applied a later one."""
+    with hosts_of(2) as (lab, hosts):
+        first, second = hosts
+        start_all(hosts, f"{VIP}/16")
+        wait_for_first_quorum(hosts)
+        second.write((1, 2), {"address": f"{VIP}/16", "prefer": "nodo1"})
+        second.reload("the same file")
+        second.stop()
+        first.write((1, 2), f"{VIP}/16", SECOND)
+        first.reload(IN_EFFECT)
+        second.start()
+        second.wait_for("in sync with 2 of 2")
+        first.stop()
+        time.sleep(3)
+        expect(lab.owners(SECOND) == ["nodo2"], "the failover does not undo the later change")
+        second.reload(IN_EFFECT)
+
+
+def group_changes() -> None:
+    """The first address of an entry changes while the check of the preferred node fails."""
+    with hosts_of(2) as (lab, hosts):
+        entry = {"prefer": "nodo1", "checks": "file /tmp/healthy"}
+        hosts[0].shell("rm /tmp/healthy")
+        start_all(hosts, {"address": [f"{VIP}/16", SECOND], **entry})
+        hosts[0].wait_for_check_results(2)
+        time.sleep(4)
+        lab.wait_owner("nodo2", address=SECOND)
+        with Ownership(lab, SECOND) as address:
+            for addresses in ([SECOND], [f"{VIP}/16", SECOND]):
+                for host in hosts:
+                    host.write((1, 2), {"address": addresses, **entry})
+                    host.send(signal.SIGHUP)
+                hosts[0].wait_for(IN_EFFECT)
+                time.sleep(4)
+                expect({(node, gained) for _, node, gained in address.events} == {("nodo2", True)}, f"the unchanged address stays with {addresses}")
+        hosts[0].shell("touch /tmp/healthy")
+        for one in (VIP, SECOND):
+            lab.wait_owner("nodo1", address=one)
+
+
+def failed_stop() -> None:
+    with hosts_of(1) as (lab, hosts):
+        start_all(hosts, f"{VIP}/16")
+        lab.wait_owner("nodo1")
+        hosts[0].shell("""printf '#!/bin/sh\\n[ "$1" != stop ]' > /etc/init.d/stuck; chmod +x /etc/init.d/stuck
+            relevo resource create stuck lsb:stuck --force --wait""")
+        expect(hosts[0].stop() == 1, "the command fails if a resource is left")
+        hosts[0].wait_for("may still be running on this node: stuck")
 
 
 def crashes() -> None:
@@ -262,4 +376,6 @@ def keepalived() -> None:
 
 
 if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (failover, reloads, node_changes, mistakes, ipv6, crashes, keepalived)}[sys.argv[1]])
+    SCENARIOS = (failover, reloads, node_changes, mistakes, ipv6, other_key, foreign_holder, first_files, overtaken_file, group_changes,
+                 failed_stop, crashes, keepalived)
+    main({scenario.__name__: scenario for scenario in SCENARIOS}[sys.argv[1]])

@@ -66,6 +66,7 @@ TEST_CASE("a file is applied only if it is new, all online nodes have it, and th
   CHECK(obstacle({{"a", "b"}, false, {{"a", is_new}, {"b", is_new}}}) == msg::run::no_quorum());
   CHECK(obstacle({{"a"}, true, {{"a", is_new}}}) == msg::run::quorum_would_be_lost());
   CHECK(!check_transition(current, file_with("{a: 10.0.0.1, c: 10.0.0.3}").value()));
+  CHECK(!check_transition(current, file_with("{a: 10.0.0.1, b: 10.0.0.3}").value()));
   auto other_port = file;
   ++other_port.port;
   CHECK(!check_transition(current, other_port));

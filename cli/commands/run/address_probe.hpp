@@ -1,0 +1,31 @@
+// Finds out which host has a virtual IP, without asking the cluster.
+#pragma once
+
+#include <chrono>
+#include <string>
+#include <vector>
+
+#include "cli/run_file/file.hpp"
+#include "common/base/address.hpp"
+
+namespace relevo::cli::run {
+
+/// A holder counts as gone after this time without an answer. One lost packet must not start a second copy.
+inline constexpr std::chrono::seconds holder_timeout{3};
+
+/// An address of the file, with the interface of its entry.
+struct VirtualIp {
+  Address ip;
+  std::string nic;
+};
+
+/// Returns the addresses of all entries.
+[[nodiscard]] std::vector<VirtualIp> virtual_ips_of(const run_file::File& file);
+/// Returns whether this host has one of the addresses.
+[[nodiscard]] bool is_any_local(const std::vector<VirtualIp>& addresses);
+/// Returns whether another host answers for an address that this host lacks. It blocks for about 60 ms otherwise.
+[[nodiscard]] bool is_held_elsewhere(const VirtualIp& address);
+/// Returns the first address that is held elsewhere, or an empty string.
+[[nodiscard]] std::string address_in_use(const run_file::File& file);
+
+}  // namespace relevo::cli::run

@@ -1,0 +1,69 @@
+// The membership daemon always runs, so that the node can join at any time.
+#include "cli/commands/run/start_guard.hpp"
+
+#include <unistd.h>
+
+#include <csignal>
+
+#include "cli/commands/run/address_probe.hpp"
+#include "cli/commands/run/node_setup.hpp"
+#include "cli/supervisor/ring.hpp"
+#include "cli/supervisor/supervisor.hpp"
+#include "common/log/log.hpp"
+#include "common/message/codes/run.hpp"
+
+namespace relevo::cli::run {
+namespace {
+
+constexpr std::chrono::milliseconds guard_interval{100}, ring_timeout{1000};
+/// A node that starts beside a running cluster normally joins within this time, and needs no warning.
+constexpr std::chrono::seconds join_time{2};
+
+}  // namespace
+
+StartGuard::StartGuard(io::Root root) : root_(std::move(root)), stored_(stored_file(root_)) {}
+
+std::optional<std::chrono::milliseconds> StartGuard::poll(const std::optional<run_file::File>& file) {
+  if (has_ended_) return std::nullopt;
+  const auto addresses = virtual_ips_of(file ? *file : stored_);
+  const auto ring = supervisor::ask_ring_summary(root_, ring_timeout);
+  if ((ring && ring->members.size() > 1) || addresses.empty() || (!is_holding_ && is_any_local(addresses))) {
+    release(file);
+    has_ended_ = true;
+    return std::nullopt;
+  }
+  // The probes go on after a release, because the resource manager waits for some seconds before it acts alone.
+  const auto& address = addresses[turn_ % addresses.size()];
+  if (is_held_elsewhere(address)) {
+    hold(ip_text(address.ip));
+  } else if (!last_answer_ || Clock::now() > *last_answer_ + holder_timeout) {
+    ++turn_;
+    if (++unanswered_ < addresses.size()) return std::chrono::milliseconds(0);
+    release(file);
+  }
+  return guard_interval;
+}
+
+void StartGuard::hold(const std::string& address) {
+  last_answer_ = Clock::now();
+  unanswered_ = 0;
+  if (Clock::now() > started_ + join_time && !std::exchange(has_reported_, true))
+    log::write(Level::warning, msg::run::alone_beside_holder(address));
+  if (!std::exchange(is_holding_, true))
+    if (const auto held = hold_resource_manager(root_); !held) log::write(Level::error, held.error().reason);
+  // The supervisor may have been starting the process at the time of the first answer.
+  const auto process = supervisor::what_runs(root_).daemons[supervisor::resmgrd].process;
+  if (std::exchange(stopped_pid_, process.pid) != process.pid) send_signal(process, SIGTERM);
+}
+
+void StartGuard::release(const std::optional<run_file::File>& file) {
+  if (!std::exchange(is_holding_, false)) return;
+  has_reported_ = false;
+  // Whether the first CIB may have the addresses depends on the holder, which may have come or gone.
+  if (file && is_new_node(root_) && (last_answer_ || stored_.groups.empty()) &&
+      supervisor::what_runs(root_).daemons[supervisor::resmgrd].process.pid == 0)
+    if (const auto written = write_first_cib(root_, *file); !written) log::write(Level::error, written.error().reason);
+  ::unlink(supervisor::resmgr_hold_file(root_).c_str());
+}
+
+}  // namespace relevo::cli::run
