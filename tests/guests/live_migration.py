@@ -13,16 +13,14 @@ from pathlib import Path
 from counting_machine import DEFINITION, DISK, Counts, boot_sector
 from doctor_findings import problems_in
 from labkit import RELEVO, Lab, expect, main, need_disks, run, wait_until
+from libvirt_host import CONFIGURE_LIBVIRT
 from skips import need_program
 from tutorial import Administrator
 
 LIMIT = 180
 HOSTS = ("nodo1", "nodo2")
-# Lab hosts share the hardware UUID of this machine, have no devices or control groups of their own, and cannot write to /root.
-PREPARE_HOST = f"""
-    echo "host_uuid = \\"$(cat /proc/sys/kernel/random/uuid)\\"" >> /etc/libvirt/libvirtd.conf
-    printf '%s\\n' 'user = "root"' 'group = "root"' 'security_driver = "none"' 'namespaces = []' 'cgroup_controllers = []' \\
-      'remember_owner = 0' 'dynamic_ownership = 0' >> /etc/libvirt/qemu.conf
+# Lab hosts cannot write to /root.
+PREPARE_HOST = f"""{CONFIGURE_LIBVIRT}
     printf '%s\\n' 'IdentityFile /etc/ssh/lab-key' 'IdentitiesOnly yes' 'UserKnownHostsFile /etc/ssh/lab-hosts' \\
       'StrictHostKeyChecking accept-new' > /etc/ssh/ssh_config.d/lab.conf
     echo 'AuthorizedKeysFile /etc/ssh/lab-key.pub' > /etc/ssh/sshd_config.d/lab.conf

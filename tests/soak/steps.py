@@ -41,14 +41,14 @@ STEPS = [
     Step("simulation.removed_fixes", "python3 tests/sim/cluster/removed_fixes.py {build}", IDLE_TIME),
 
     # chaos.py chooses a new seed for each run, and prints it.
-    *parts("chaos.no_fencing", 3, f"{SYSTEM}/chaos/chaos.py --clusters 3,2a,5,2 --jobs 2 --rounds 60", BUSY_LAB),
-    Step("chaos.supervisor", f"{SYSTEM}/chaos/chaos.py --supervisor --clusters 3,2a,2,2f,3f,2wd --jobs 2 --rounds 90", BUSY_LAB),
-    *parts("chaos.fencing", 5, f"{SYSTEM}/chaos/chaos.py --fencing --jobs 5 --rounds 100", 1),
-    *parts("chaos.watchdog", 3, f"{SYSTEM}/chaos/chaos.py --watchdog --jobs 5 --rounds 100", 1),
-    *parts("chaos.witness", 2, f"{SYSTEM}/chaos/chaos.py --witness --jobs 4 --rounds 100", 1),
+    *parts("chaos.no_fencing", 3, f"{SYSTEM}/chaos/chaos.py --clusters 3,2a,5,2 --jobs 2 --rounds 60", 1),
+    Step("chaos.supervisor", f"{SYSTEM}/chaos/chaos.py --supervisor --clusters 3,2a,2,2f,3f,2wd --jobs 2 --rounds 90", 1),
+    *parts("chaos.fencing", 5, f"{SYSTEM}/chaos/chaos.py --fencing --jobs 5 --rounds 100", 2),
+    *parts("chaos.watchdog", 3, f"{SYSTEM}/chaos/chaos.py --watchdog --jobs 5 --rounds 100", 2),
+    *parts("chaos.witness", 2, f"{SYSTEM}/chaos/chaos.py --witness --jobs 4 --rounds 100", 2),
     Step("chaos.addresses", f"{SYSTEM}/chaos/addresses.py", BUSY_LAB),
     Step("chaos.provider_outage", f"{SYSTEM}/vip/routed.py outage", QUIET_LAB),
-    Step("chaos.long_outages", f"{SYSTEM}/chaos/chaos.py --clusters 2f,2af,3f --only device_outage --slow 100 --jobs 5 --rounds 15", BUSY_LAB),
+    Step("chaos.long_outages", f"{SYSTEM}/chaos/chaos.py --clusters 2f,2af,3f --only device_outage --slow 100 --jobs 5 --rounds 15", 1),
 
     Step("endurance.power_off", f"{SYSTEM}/endurance/endurance.py power-off 20 default", BUSY_LAB),
     Step("endurance.power_off_fast", f"{SYSTEM}/endurance/endurance.py power-off 20 fast", BUSY_LAB),
@@ -112,6 +112,7 @@ STEPS = [
     *(Step(f"dist.{manager}", f"python3 tests/platforms/repositories.py {manager}", 1, "dist") for manager in ("apt", "dnf", "zypper", "lint")),
     *(Step(f"dist.{system}", f"python3 tests/platforms/minimal_systems.py {system}", 1, "dist") for system in ("debian12", "debian13", "el9", "el10")),
     Step("dist.image", "tests/system/containers/run {build} docker ../run/image.py build/dist", BUSY_LAB, "dist"),
+    Step("dist.vagrant", "python3 tests/guests/vagrant_up.py", 2, "dist"),
     Step("dist.arm64_units", "tests/platforms/arm64_unit_tests", 2, "dist"),
     *(Step(f"dist.guest_{kind}", f"python3 tests/guests/portable.py {kind}", 1, "dist") for kind in ("arm64", "selinux")),
 
@@ -140,7 +141,7 @@ SHORT_STEPS = [
     Step("plans.short", f"{{build}}/tests/check_plans {CORPUS}/scheduler/xml --mutations 1000", IDLE_TIME),
     Step("simulation.fencing_short", "{build}/tests/relevo_sim_cluster --fencing --hours 100 --jobs 2 20001", IDLE_TIME),
     Step("simulation.watchdog_short", "{build}/tests/relevo_sim_cluster --watchdog --hours 50 --jobs 2 20001", IDLE_TIME),
-    Step("chaos.short", f"{SYSTEM}/chaos/chaos.py --jobs 4 --rounds 100", 1),
+    Step("chaos.short", f"{SYSTEM}/chaos/chaos.py --jobs 4 --rounds 100", 2),
     Step("endurance.short", f"{SYSTEM}/endurance/endurance.py power-off 5 default", BUSY_LAB),
     Step("forecast.short", f"{SYSTEM}/forecast/compare.py --pairs 8 --seed 5", QUIET_LAB),
     *unchanged("drill.gap", "fencing.pending_fences", "witness.stale_node"),

@@ -21,6 +21,13 @@
       environment: {DEBIAN_FRONTEND: noninteractive}
       when: relevo_package | length > 0
 
+    - name: Install make
+      ansible.builtin.shell: apt-get update && apt-get install -y make
+      args:
+        creates: /usr/bin/make
+      environment: {DEBIAN_FRONTEND: noninteractive}
+      when: relevo_package | length == 0
+
     - name: Build and install Relevo from source
       ansible.builtin.command: "make deps install PREFIX={{ relevo_prefix }}"
       args:
