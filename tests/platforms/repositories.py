@@ -83,7 +83,7 @@ MANAGERS = {
 
 def build_stand_ins(directory: Path) -> None:
     needs = run("rpm", "--query", "--package", "--requires", *DIST.glob("*.x86_64.rpm")).stdout.split()
-    provides = {"/bin/sh", "systemd", "coreutils", "sed", "rtld(GNU_HASH)", *(name for name in needs if ".so." in name)}
+    provides = {"/bin/sh", "/bin/bash", "systemd", "coreutils", "sed", "rtld(GNU_HASH)", *(name for name in needs if ".so." in name)}
     (directory / "base.spec").write_text(BASE_SPEC.format(provides=", ".join(provides)), encoding="ascii")
     run("rpmbuild", "-bb", "--define", f"_topdir {directory}", directory / "base.spec")
 
