@@ -88,7 +88,8 @@ void Controller::Impl::heard(const groups::Member& from, Command&& m, Turn& turn
 }
 
 void Controller::Impl::heard(const groups::Member& from, OnDisk&& m, Turn& turn) {
-  if (!sync.is_synced()) return;
+  // A member that has missed the last sync reports a file that can name another DC. It writes again after its own sync.
+  if (!sync.is_synced() || std::ranges::count(replica.seniority(), from) == 0) return;
   if (!disks.heard(from, m)) {
     turn.say(Level::error, msg::event::cib_differs(replica.name_of(from.node), cib::to_string(m.version)));
     if (is_dc()) divergence.request_resync(node_view(), turn);

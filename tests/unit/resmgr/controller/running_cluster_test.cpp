@@ -484,3 +484,25 @@ TEST_CASE("an agent does not wait for a dead peer when it writes an attribute") 
   CHECK(has_new_value());
   CHECK(cluster.nodes[1].replies.size() == 1);
 }
+
+TEST_CASE("the late write of a member that has missed a sync does not count as a CIB mismatch") {
+  RunningCluster cluster(3);
+  cluster.connect({{1, 2}, {3}});
+  cluster.nodes[1].powered = false;  // its process stalls, and stays in the group
+  cluster.connect({{1, 2, 3}});
+  cluster.pass(5s);
+  auto& observer = cluster.nodes[2];
+  REQUIRE_THAT(observer.log, Catch::Contains("in sync with 2 of 3"));
+  const auto report_other_content = [&](std::uint32_t id) {
+    groups::GroupMessage message;
+    message.group = group_name;
+    message.from = {NodeId(id), cluster.nodes[id].process};
+    const auto version = cib::Document::parse(observer.disk.cib).value().version();
+    message.payload = to_pieces(encode(OnDisk{version, "other"}), false).front();
+    cluster.input(2, std::move(message));
+  };
+  report_other_content(1);
+  CHECK_THAT(observer.log, !Catch::Contains("CIB mismatch"));
+  report_other_content(3);
+  CHECK_THAT(observer.log, Catch::Contains("CIB mismatch: n3"));
+}
