@@ -1,6 +1,8 @@
 // The probe is ARP for IPv4, and neighbor discovery for IPv6.
 #include "cli/commands/run/address_probe.hpp"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 #include "common/net/arp_probe.hpp"
@@ -25,10 +27,17 @@ bool is_any_local(const std::vector<VirtualIp>& addresses) {
 
 bool is_held_elsewhere(const VirtualIp& address) {
   constexpr std::chrono::milliseconds timeout{60};
-  const auto place = net::Host().find_routed_interface(address.ip, address.nic.substr(0, address.nic.find(':')), {});
-  if (!place || is_any_local({address})) return false;
-  if (address.ip.family == Address::Family::v6) return net::neighbor_answers(place->link, address.ip, timeout);
-  return net::arp_probe(place->link, address.ip, timeout).value_or(std::nullopt).has_value();
+  net::Host host;
+  const auto place = host.find_routed_interface(address.ip, address.nic.substr(0, address.nic.find(':')), {});
+  if (!place || !host.links()) return false;
+  // With IPv6, this host would answer itself. The kernel's duplicate address detection covers that case.
+  if (address.ip.family == Address::Family::v6)
+    return !is_any_local({address}) && net::neighbor_answers(place->link, address.ip, timeout);
+  const auto mac = net::arp_probe(place->link, address.ip, timeout).value_or(std::nullopt);
+  // Another interface of this host can be on the same network.
+  return mac && std::ranges::none_of(*host.links(), [&](const net::Link& link) {
+           return fmt::format("{:02x}", fmt::join(link.mac, ":")) == *mac;
+         });
 }
 
 std::string address_in_use(const run_file::File& file) {

@@ -23,7 +23,7 @@ struct VirtualIp {
 [[nodiscard]] std::vector<VirtualIp> virtual_ips_of(const run_file::File& file);
 /// Returns whether this host has one of the addresses.
 [[nodiscard]] bool is_any_local(const std::vector<VirtualIp>& addresses);
-/// Returns whether another host answers for an address that this host lacks. It blocks for about 60 ms otherwise.
+/// Returns whether another host answers for the address. It blocks for about 60 ms otherwise.
 [[nodiscard]] bool is_held_elsewhere(const VirtualIp& address);
 /// Returns the first address that is held elsewhere, or an empty string.
 [[nodiscard]] std::string address_in_use(const run_file::File& file);

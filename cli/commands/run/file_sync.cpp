@@ -136,7 +136,9 @@ Status FileSync::update_membership() {
   const auto wanted = config::parse_cluster_config(text, file->path);
   if (!wanted) return pass(wanted.error());
   if (wanted->raw != config->raw) {
-    if (auto possible = run_file::check_transition(*config, *agreed_); !possible) return possible;
+    // Until it has a UUID, cluster.conf can come from the file of another new node than the CIB does.
+    if (found != config->raw.end())
+      if (auto possible = run_file::check_transition(*config, *agreed_); !possible) return possible;
     const auto changed = session::change_everywhere(root_.prefix, *file, text);
     return changed ? Status() : pass(changed.error());
   }

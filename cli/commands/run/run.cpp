@@ -81,7 +81,8 @@ class Foreground {
       if (!is_reload_requested) pause_for(next_probe.value_or(is_busy ? busy_interval : idle_interval));
     }
     stop_metrics();
-    const auto left = supervisor::left_here(root_);
+    // Until a resource manager has run, the list is that of a killed process, whose addresses are gone.
+    const auto left = guard_.has_released() ? supervisor::left_here(root_) : "";
     if (!left.empty()) log::write(Level::error, msg::supervisor::resources_not_stopped(left));
     remove_run_directory(root_);
     if (is_stop_requested) return left.empty() ? exit_ok : exit_failed;

@@ -3,9 +3,10 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <csignal>
+#include <random>
 
-#include "cli/commands/run/address_probe.hpp"
 #include "cli/commands/run/node_setup.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "cli/supervisor/supervisor.hpp"
@@ -18,6 +19,11 @@ namespace {
 constexpr std::chrono::milliseconds guard_interval{100}, ring_timeout{1000};
 /// A node that starts beside a running cluster normally joins within this time, and needs no warning.
 constexpr std::chrono::seconds join_time{2};
+/// Two nodes can start an address at the same moment. They notice that within this time, and back off.
+constexpr std::chrono::seconds race_time{2};
+constexpr std::chrono::milliseconds longest_backoff{2000};
+/// Another partition would hold all addresses, so the start need not wait for a probe of each one.
+constexpr std::size_t enough_probes = 16;
 
 }  // namespace
 
@@ -25,9 +31,10 @@ StartGuard::StartGuard(io::Root root) : root_(std::move(root)), stored_(stored_f
 
 std::optional<std::chrono::milliseconds> StartGuard::poll(const std::optional<run_file::File>& file) {
   if (has_ended_) return std::nullopt;
-  const auto addresses = virtual_ips_of(file ? *file : stored_);
+  const auto addresses = addresses_to_probe(file);
   const auto ring = supervisor::ask_ring_summary(root_, ring_timeout);
-  if ((ring && ring->members.size() > 1) || addresses.empty() || (!is_holding_ && is_any_local(addresses))) {
+  if (is_holding_ || !is_any_local(addresses)) last_without_address_ = Clock::now();
+  if ((ring && ring->members.size() > 1) || addresses.empty() || Clock::now() > last_without_address_ + race_time) {
     release(file);
     has_ended_ = true;
     return std::nullopt;
@@ -36,16 +43,26 @@ std::optional<std::chrono::milliseconds> StartGuard::poll(const std::optional<ru
   const auto& address = addresses[turn_ % addresses.size()];
   if (is_held_elsewhere(address)) {
     hold(ip_text(address.ip));
-  } else if (!last_answer_ || Clock::now() > *last_answer_ + holder_timeout) {
+  } else if (!holder_gone_at_ || Clock::now() > *holder_gone_at_) {
     ++turn_;
-    if (++unanswered_ < addresses.size()) return std::chrono::milliseconds(0);
+    if (++unanswered_ < std::min(addresses.size(), enough_probes)) return std::chrono::milliseconds(0);
     release(file);
   }
   return guard_interval;
 }
 
+std::vector<VirtualIp> StartGuard::addresses_to_probe(const std::optional<run_file::File>& file) const {
+  auto stored = virtual_ips_of(stored_), listed = file ? virtual_ips_of(*file) : stored;
+  if (stored.empty()) return listed;
+  // The resource manager starts the stored addresses. Removing one from the file is the way out of a conflict with an
+  // unrelated host, and the remaining ones still reveal another partition.
+  auto common = stored;
+  std::erase_if(common, [&](const VirtualIp& one) { return std::ranges::count(listed, one.ip, &VirtualIp::ip) == 0; });
+  return common.empty() ? stored : common;
+}
+
 void StartGuard::hold(const std::string& address) {
-  last_answer_ = Clock::now();
+  holder_gone_at_ = Clock::now() + holder_timeout + std::chrono::milliseconds(std::random_device()()) % longest_backoff;
   unanswered_ = 0;
   if (Clock::now() > started_ + join_time && !std::exchange(has_reported_, true))
     log::write(Level::warning, msg::run::alone_beside_holder(address));
@@ -59,8 +76,9 @@ void StartGuard::hold(const std::string& address) {
 void StartGuard::release(const std::optional<run_file::File>& file) {
   if (!std::exchange(is_holding_, false)) return;
   has_reported_ = false;
+  has_released_ = true;
   // Whether the first CIB may have the addresses depends on the holder, which may have come or gone.
-  if (file && is_new_node(root_) && (last_answer_ || stored_.groups.empty()) &&
+  if (file && is_new_node(root_) && (holder_gone_at_ || stored_.groups.empty()) &&
       supervisor::what_runs(root_).daemons[supervisor::resmgrd].process.pid == 0)
     if (const auto written = write_first_cib(root_, *file); !written) log::write(Level::error, written.error().reason);
   ::unlink(supervisor::resmgr_hold_file(root_).c_str());

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <optional>
 
+#include "cli/commands/run/address_probe.hpp"
 #include "cli/run_file/file.hpp"
 #include "common/io/root.hpp"
 
@@ -14,7 +15,7 @@ namespace relevo::cli::run {
 /// One of two nodes may start the addresses alone. But a node is also alone if it has another key, if the cluster has
 /// removed it, or if a firewall blocks it. Its resource manager therefore runs only while no other host answers.
 ///
-/// The guard ends when the node has met another one, or holds an address.
+/// The guard ends when the node has met another one, or has held an address for a moment without a conflict.
 class StartGuard {
  public:
   explicit StartGuard(io::Root root);
@@ -22,21 +23,24 @@ class StartGuard {
   /// Probes one address. `file` is empty if the node has started with a bad file.
   /// Returns the time until the next call, or nothing once the guard has ended.
   std::optional<std::chrono::milliseconds> poll(const std::optional<run_file::File>& file);
+  /// Returns whether the resource manager has been allowed to run at all.
+  [[nodiscard]] bool has_released() const { return has_released_; }
 
  private:
   using Clock = std::chrono::steady_clock;
 
+  [[nodiscard]] std::vector<VirtualIp> addresses_to_probe(const std::optional<run_file::File>& file) const;
   void hold(const std::string& address);
   void release(const std::optional<run_file::File>& file);
 
   io::Root root_;
   run_file::File stored_;
   bool is_holding_ = true;  ///< prepare_node() has created the hold
-  bool has_ended_ = false, has_reported_ = false;
+  bool has_ended_ = false, has_reported_ = false, has_released_ = false;
   std::size_t turn_ = 0, unanswered_ = 0;
   pid_t stopped_pid_ = 0;
-  Clock::time_point started_ = Clock::now();
-  std::optional<Clock::time_point> last_answer_;
+  Clock::time_point started_ = Clock::now(), last_without_address_ = started_;
+  std::optional<Clock::time_point> holder_gone_at_;
 };
 
 }  // namespace relevo::cli::run

@@ -241,6 +241,7 @@ def other_key() -> None:
         with Ownership(lab) as address:
             second.stop()
             second.shell("printf '%064d' 8 > /etc/run/authkey")
+            second.write((1, 2), SECOND)  # the stored configuration counts
             second.start()
             time.sleep(7)
             expect(lab.owners() == ["nodo1"], "the node with another key starts no second copy")
@@ -254,6 +255,17 @@ def other_key() -> None:
             first.start()
             lab.wait_owner("nodo1")
             expect(address.longest_overlap() == 0, "the key is replaced without an overlap")
+        first.stop(signal.SIGKILL)
+        first.shell("printf '%064d' 9 > /etc/run/authkey")
+        first.start()
+        first.wait_for("reaches no other node")
+        expect(first.stop() == 0, "a waiting node does not report the addresses of a killed process")
+        second.stop()
+        for host in hosts:
+            host.start()
+        time.sleep(7)
+        lab.wait_one_owner(120)
+        print("ok   one holder remains after a simultaneous start with different keys")
 
 
 def foreign_holder() -> None:
@@ -272,6 +284,19 @@ def foreign_holder() -> None:
         expect(address.longest_overlap() == 0, "the node starts the address only after the other program has released it")
 
 
+def two_interfaces() -> None:
+    """A second interface on the same network answers for the node's own address."""
+    with hosts_of(1) as (lab, hosts), Ownership(lab) as address:
+        switch = ("ip", "-n", f"{lab.name}-net", "link")
+        run(*switch, "add", "extra", "type", "veth", "peer", "name", "eth9", "netns", f"{lab.name}-nodo1")
+        run(*switch, "set", "extra", "master", "link0", "up")
+        hosts[0].shell("ip address add 10.9.9.9/24 dev eth9; ip link set eth9 up; echo 0 | tee /proc/sys/net/ipv4/conf/*/arp_ignore")
+        start_all(hosts, f"{VIP}/16")
+        lab.wait_owner("nodo1")
+        time.sleep(4)
+        expect(all(gained for _, _, gained in address.events), "the node keeps the address")
+
+
 def first_files() -> None:
     """Two new nodes have different timers. They also use the optional keys."""
     with hosts_of(2) as (lab, hosts):
@@ -287,6 +312,20 @@ def first_files() -> None:
         expect(":5500 " in sockets and "127.0.0.1:9700 " in sockets, "the node uses the ports of the file")
         hosts[0].stop()
         lab.wait_owner("nodo2")
+
+
+def first_typo() -> None:
+    """The file of one new node has a wrong address for the third node."""
+    with hosts_of(2) as (_, hosts):
+        for host in hosts:
+            host.write((1, 2, 3), f"{VIP}/16")
+        hosts[1].shell(f"sed -i s/172.31.0.13/172.31.0.31/ {FILE}")
+        for host in hosts:
+            host.start()
+            host.wait_for("in sync")
+        wait_for_first_quorum(hosts)
+        conf, cib = (hosts[0].shell(line) for line in ("cat $RELEVO_ROOT/etc/relevo/cluster.conf", "relevo cibadmin --query"))
+        expect(("172.31.0.13" in conf) == ("172.31.0.13" in cib), "cluster.conf follows the agreed file")
 
 
 def overtaken_file() -> None:
@@ -376,6 +415,6 @@ def keepalived() -> None:
 
 
 if __name__ == "__main__":
-    SCENARIOS = (failover, reloads, node_changes, mistakes, ipv6, other_key, foreign_holder, first_files, overtaken_file, group_changes,
-                 failed_stop, crashes, keepalived)
+    SCENARIOS = (failover, reloads, node_changes, mistakes, ipv6, other_key, foreign_holder, two_interfaces, first_files, first_typo,
+                 overtaken_file, group_changes, failed_stop, crashes, keepalived)
     main({scenario.__name__: scenario for scenario in SCENARIOS}[sys.argv[1]])
