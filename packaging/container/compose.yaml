@@ -2,6 +2,7 @@
 services:
   relevo:
     image: localhost/relevo:0.4.0
+    container_name: relevo
     pull_policy: never
     restart: always
     network_mode: host

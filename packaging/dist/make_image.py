@@ -88,7 +88,9 @@ def main(prefix: Path, system: Path, version: str, output: Path) -> None:
         return "blobs/" + str(blob["digest"]).replace(":", "/")
 
     layer = add_blob("layer.v1.tar", tar_of(root_files(prefix, system, triplet, loader)))
-    settings = {"Entrypoint": ["/usr/bin/relevo"], "Cmd": ["run", "--config", "/etc/relevo/run.yaml"], "Env": ["PATH=/usr/bin:/bin", f"RELEVO_ROOT={STATE}"]}
+    # Without StopSignal, Docker takes a SIGHUP for a request to stop, and no longer restarts the container.
+    settings = {"Entrypoint": ["/usr/bin/relevo"], "Cmd": ["run", "--config", "/etc/relevo/run.yaml"], "StopSignal": "SIGTERM",
+                "Env": ["PATH=/usr/bin:/bin", f"RELEVO_ROOT={STATE}"]}
     platform = {"architecture": architecture, "os": "linux"}
     config = add_blob("config.v1+json", json.dumps({**platform, "config": settings, "rootfs": {"type": "layers", "diff_ids": [layer["digest"]]}}).encode())
     manifest = add_blob("manifest.v1+json", json.dumps({"schemaVersion": 2, "mediaType": "application/vnd.oci.image.manifest.v1+json",
