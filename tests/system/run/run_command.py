@@ -246,6 +246,8 @@ def other_key() -> None:
             time.sleep(7)
             expect(lab.owners() == ["nodo1"], "the node with another key starts no second copy")
             second.wait_for("reaches no other node")
+            second.write((1, 2), {"address": f"{VIP}/16", "prefer": "nodo1"})
+            second.reload("loaded")
             first.stop()
             lab.wait_owner("nodo2")
             first.start()
@@ -263,7 +265,7 @@ def other_key() -> None:
         second.stop()
         for host in hosts:
             host.start()
-        time.sleep(7)
+        time.sleep(7)  # both nodes start the address after 4 s
         lab.wait_one_owner(120)
         print("ok   one holder remains after a simultaneous start with different keys")
 
