@@ -108,8 +108,10 @@ def test() -> None:
         # The undo comes last, because it can remove the service.
         done = for_lost_node | {"relevo undo"}
         while hints := guests.hints() - done:
-            run_hints(guests, hints)
-            done = done | hints
+            # A suggested move is valid only until another command moves the service.
+            hint = min(hints, key=lambda one: (" move " not in one, one))
+            run_hints(guests, {hint})
+            done.add(hint)
         wait_until("nginx still answers", guests.serving_node, 60)
         run_hints(guests, {"relevo undo"})
         expect(len(done) >= 4, f"all {len(done)} suggested commands work")
