@@ -96,7 +96,7 @@ class Runner(unittest.TestCase):
 
     def test_steps_that_fit_run_at_the_same_time(self) -> None:
         steps = [Step(own, f"sh -c 'touch build/{own}; until [ -e build/{other} ]; do sleep 0.1; done'", BUSY_LAB, limit_minutes=1)
-                 for own, other in ("ab", "ba")]
+                 for own, other in (("a", "b"), ("b", "a"))]
         self.assertEqual(self.soak(steps, "--jobs", "1"), (0, "2 passed, 0 failed, 0 skipped"))
 
     def test_the_limit_of_a_step_on_idle_time_runs_only_while_it_is_alone(self) -> None:

@@ -352,7 +352,7 @@ def overtaken_file() -> None:
 def group_changes() -> None:
     """The first address of an entry changes while the check of the preferred node fails."""
     with hosts_of(2) as (lab, hosts):
-        entry = {"prefer": "nodo1", "checks": "file /tmp/healthy"}
+        entry: dict[str, object] = {"prefer": "nodo1", "checks": "file /tmp/healthy"}
         hosts[0].shell("rm /tmp/healthy")
         start_all(hosts, {"address": [f"{VIP}/16", SECOND], **entry})
         hosts[0].wait_for_check_results(2)
