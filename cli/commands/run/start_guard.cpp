@@ -1,11 +1,11 @@
 // The membership daemon always runs, so that the node can join at any time.
 #include "cli/commands/run/start_guard.hpp"
 
+#include <sodium.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <csignal>
-#include <random>
 
 #include "cli/commands/run/node_setup.hpp"
 #include "cli/supervisor/ring.hpp"
@@ -21,7 +21,7 @@ constexpr std::chrono::milliseconds guard_interval{100}, ring_timeout{1000};
 constexpr std::chrono::seconds join_time{2};
 /// Two nodes can start an address at the same moment. They notice that within this time, and back off.
 constexpr std::chrono::seconds race_time{2};
-constexpr std::chrono::milliseconds longest_backoff{2000};
+constexpr std::uint32_t longest_backoff_ms = 2000;
 /// Another partition would hold all addresses, so the start need not wait for a probe of each one.
 constexpr std::size_t enough_probes = 16;
 
@@ -33,7 +33,9 @@ std::optional<std::chrono::milliseconds> StartGuard::poll(const std::optional<ru
   if (has_ended_) return std::nullopt;
   const auto addresses = addresses_to_probe(file);
   const auto ring = supervisor::ask_ring_summary(root_, ring_timeout);
-  if (is_holding_ || !is_any_local(addresses)) last_without_address_ = Clock::now();
+  // A cluster of one node applies its file at once, which may replace all stored addresses.
+  const bool has_address = is_any_local(addresses) || (file && is_any_local(virtual_ips_of(*file)));
+  if (is_holding_ || !has_address) last_without_address_ = Clock::now();
   if ((ring && ring->members.size() > 1) || addresses.empty() || Clock::now() > last_without_address_ + race_time) {
     release(file);
     has_ended_ = true;
@@ -62,7 +64,7 @@ std::vector<VirtualIp> StartGuard::addresses_to_probe(const std::optional<run_fi
 }
 
 void StartGuard::hold(const std::string& address) {
-  holder_gone_at_ = Clock::now() + holder_timeout + std::chrono::milliseconds(std::random_device()()) % longest_backoff;
+  holder_gone_at_ = Clock::now() + holder_timeout + std::chrono::milliseconds(randombytes_uniform(longest_backoff_ms));
   unanswered_ = 0;
   if (Clock::now() > started_ + join_time && !std::exchange(has_reported_, true))
     log::write(Level::warning, msg::run::alone_beside_holder(address));

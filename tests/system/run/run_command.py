@@ -286,6 +286,19 @@ def foreign_holder() -> None:
         expect(address.longest_overlap() == 0, "the node starts the address only after the other program has released it")
 
 
+def reused_address() -> None:
+    """A single node restarts with another address, and an unrelated host later gets the old one."""
+    with hosts_of(2) as (lab, (first, second)):
+        start_all([first], f"{VIP}/16")
+        wait_for_first_quorum([first])
+        first.stop()
+        start_all([first], SECOND)
+        time.sleep(6)
+        second.shell(f"ip address add {VIP}/16 dev eth0")
+        time.sleep(2)
+        expect(lab.owners(SECOND) == ["nodo1"], "the node keeps its new address")
+
+
 def two_interfaces() -> None:
     """A second interface on the same network answers for the node's own address."""
     with hosts_of(1) as (lab, hosts), Ownership(lab) as address:
@@ -354,14 +367,14 @@ def group_changes() -> None:
     with hosts_of(2) as (lab, hosts):
         entry: dict[str, object] = {"prefer": "nodo1", "checks": "file /tmp/healthy"}
         hosts[0].shell("rm /tmp/healthy")
-        start_all(hosts, {"address": [f"{VIP}/16", SECOND], **entry})
+        start_all(hosts, entry | {"address": [f"{VIP}/16", SECOND]})
         hosts[0].wait_for_check_results(2)
         time.sleep(4)
         lab.wait_owner("nodo2", address=SECOND)
         with Ownership(lab, SECOND) as address:
             for addresses in ([SECOND], [f"{VIP}/16", SECOND]):
                 for host in hosts:
-                    host.write((1, 2), {"address": addresses, **entry})
+                    host.write((1, 2), entry | {"address": addresses})
                     host.send(signal.SIGHUP)
                 hosts[0].wait_for(IN_EFFECT)
                 time.sleep(4)
@@ -418,5 +431,5 @@ def keepalived() -> None:
 
 if __name__ == "__main__":
     SCENARIOS = (failover, reloads, node_changes, mistakes, ipv6, other_key, foreign_holder, two_interfaces, first_files, first_typo,
-                 overtaken_file, group_changes, failed_stop, crashes, keepalived)
+                 overtaken_file, reused_address, group_changes, failed_stop, crashes, keepalived)
     main({scenario.__name__: scenario for scenario in SCENARIOS}[sys.argv[1]])
