@@ -32,8 +32,9 @@ bool is_follower(const cib::Document& document, const std::string& id) {
   return !xml::child(document.section("constraints"), "rsc_colocation", constraint_id(id + "-together")).empty();
 }
 
-/// Returns the ID of the address that the others of its group follow. That is one which exists already, if possible,
-/// because the running addresses would otherwise move to wherever a new one starts.
+/// Returns the resource ID of the group's leader. The other addresses are colocated with the leader.
+///
+/// An existing resource is preferred. A new leader could start on another node and move the running addresses there.
 std::string leader_of(const cib::Document& document, const AddressGroup& group) {
   const auto leader = std::ranges::min(group.addresses, {}, [&](const std::string& address) {
     const auto id = resource_of(address, group).id;
