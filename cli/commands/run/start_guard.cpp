@@ -7,9 +7,11 @@
 #include <algorithm>
 #include <csignal>
 
+#include "cli/commands/run/address_probe.hpp"
 #include "cli/commands/run/node_setup.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "cli/supervisor/supervisor.hpp"
+#include "common/io/file.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/run.hpp"
 
@@ -25,17 +27,28 @@ constexpr std::uint32_t longest_backoff_ms = 2000;
 /// Another partition would hold all addresses, so the start need not wait for a probe of each one.
 constexpr std::size_t enough_probes = 16;
 
+/// Returns every address that the resource manager may start while this node is alone.
+std::vector<VirtualIp> addresses_to_probe(const run_file::File& stored, const std::optional<run_file::File>& file) {
+  auto addresses = virtual_ips_of(stored);
+  // A node of a larger cluster cannot apply its file before it has met another one.
+  if (!file || stored.nodes.size() > 1) return addresses;
+  for (auto& listed : virtual_ips_of(*file))
+    if (std::ranges::count(addresses, listed.ip, &VirtualIp::ip) == 0) addresses.push_back(std::move(listed));
+  return addresses;
+}
+
 }  // namespace
 
-StartGuard::StartGuard(io::Root root) : root_(std::move(root)), stored_(stored_file(root_)) {}
+StartGuard::StartGuard(io::Root root)
+    : root_(std::move(root)),
+      is_holding_(io::file_exists(supervisor::resmgr_hold_file(root_))),
+      has_released_(!is_holding_) {}
 
 std::optional<std::chrono::milliseconds> StartGuard::poll(const std::optional<run_file::File>& file) {
   if (has_ended_) return std::nullopt;
-  const auto addresses = addresses_to_probe(file);
+  const auto addresses = addresses_to_probe(stored_file(root_), file);
   const auto ring = supervisor::ask_ring_summary(root_, ring_timeout);
-  // A cluster of one node applies its file at once, which may replace all stored addresses.
-  const bool has_address = is_any_local(addresses) || (file && is_any_local(virtual_ips_of(*file)));
-  if (is_holding_ || !has_address) last_without_address_ = Clock::now();
+  if (is_holding_ || !is_any_local(addresses)) last_without_address_ = Clock::now();
   if ((ring && ring->members.size() > 1) || addresses.empty() || Clock::now() > last_without_address_ + race_time) {
     release(file);
     has_ended_ = true;
@@ -51,16 +64,6 @@ std::optional<std::chrono::milliseconds> StartGuard::poll(const std::optional<ru
     release(file);
   }
   return guard_interval;
-}
-
-std::vector<VirtualIp> StartGuard::addresses_to_probe(const std::optional<run_file::File>& file) const {
-  auto stored = virtual_ips_of(stored_), listed = file ? virtual_ips_of(*file) : stored;
-  if (stored.empty()) return listed;
-  // The resource manager starts the stored addresses. Removing one from the file is the way out of a conflict with an
-  // unrelated host, and the remaining ones still reveal another partition.
-  auto common = stored;
-  std::erase_if(common, [&](const VirtualIp& one) { return std::ranges::count(listed, one.ip, &VirtualIp::ip) == 0; });
-  return common.empty() ? stored : common;
 }
 
 void StartGuard::hold(const std::string& address) {
@@ -80,7 +83,7 @@ void StartGuard::release(const std::optional<run_file::File>& file) {
   has_reported_ = false;
   has_released_ = true;
   // Whether the first CIB may have the addresses depends on the holder, which may have come or gone.
-  if (file && is_new_node(root_) && (holder_gone_at_ || stored_.groups.empty()) &&
+  if (file && is_new_node(root_) && (holder_gone_at_ || stored_file(root_).groups.empty()) &&
       supervisor::what_runs(root_).daemons[supervisor::resmgrd].process.pid == 0)
     if (const auto written = write_first_cib(root_, *file); !written) log::write(Level::error, written.error().reason);
   ::unlink(supervisor::resmgr_hold_file(root_).c_str());

@@ -6,7 +6,6 @@
 #include <chrono>
 #include <optional>
 
-#include "cli/commands/run/address_probe.hpp"
 #include "cli/run_file/file.hpp"
 #include "common/io/root.hpp"
 
@@ -29,14 +28,13 @@ class StartGuard {
  private:
   using Clock = std::chrono::steady_clock;
 
-  [[nodiscard]] std::vector<VirtualIp> addresses_to_probe(const std::optional<run_file::File>& file) const;
   void hold(const std::string& address);
   void release(const std::optional<run_file::File>& file);
 
   io::Root root_;
-  run_file::File stored_;
-  bool is_holding_ = true;  ///< prepare_node() has created the hold
-  bool has_ended_ = false, has_reported_ = false, has_released_ = false;
+  bool is_holding_;  ///< prepare_node() creates the hold, unless the daemons of an earlier process still run
+  bool has_released_;
+  bool has_ended_ = false, has_reported_ = false;
   std::size_t turn_ = 0, unanswered_ = 0;
   pid_t stopped_pid_ = 0;
   Clock::time_point started_ = Clock::now(), last_without_address_ = started_;

@@ -1,5 +1,5 @@
 foreach(scenario failover reloads node_changes mistakes ipv6 other_key foreign_holder two_interfaces first_files first_typo
-    overtaken_file reused_address group_changes failed_stop crashes keepalived)
+    overtaken_file reused_address added_conflict removed_conflict adopted_daemons group_changes failed_stop crashes keepalived)
   add_test(NAME system.run.${scenario} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/run_command.py ${scenario})
   set_tests_properties(system.run.${scenario} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 400 LABELS system
     ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")

@@ -35,10 +35,10 @@ class Host:
         text = json.dumps({"relevo": 1, **settings, "nodes": {f"nodo{n}": f"172.31.0.1{n}" for n in nodes}, "addresses": addresses})
         self.shell(f"echo '{text}' > {FILE}")
 
-    def start(self) -> None:
+    def start(self, container: Sequence[str] = CONTAINER) -> None:
         with self.log.open("ab") as log:
             self.seen = log.tell()
-            self.process = subprocess.Popen([RELEVO, "lab", "exec", "--name", self.lab.name, self.name, "--", *CONTAINER,
+            self.process = subprocess.Popen([RELEVO, "lab", "exec", "--name", self.lab.name, self.name, "--", *container,
                                              "bash", "-c", f"exec -a {PROCESS} relevo run --config {FILE}"], stdout=log, stdin=subprocess.DEVNULL)
 
     def send(self, number: int) -> None:
@@ -299,6 +299,63 @@ def reused_address() -> None:
         expect(lab.owners(SECOND) == ["nodo1"], "the node keeps its new address")
 
 
+def added_conflict() -> None:
+    """A single node restarts with an additional address, which an unrelated host holds."""
+    with hosts_of(2) as (lab, (first, second)), Ownership(lab) as address:
+        start_all([first], SECOND)
+        wait_for_first_quorum([first])
+        first.stop()
+        second.shell(f"ip address add {VIP}/16 dev eth0")
+        first.write((1,), SECOND, f"{VIP}/16")
+        first.start()
+        time.sleep(5)
+        second.shell(f"ip address delete {VIP}/16 dev eth0")
+        lab.wait_owner("nodo1")
+        expect(address.longest_overlap() == 0, "the node starts the new address only after the other host has released it")
+
+
+def removed_conflict() -> None:
+    """One of two nodes starts alone. Its file omits a stored address, which an unrelated host now holds."""
+    with hosts_of(2) as (lab, hosts), Ownership(lab) as address:
+        first, second = hosts
+        start_all(hosts, f"{VIP}/16", SECOND)
+        wait_for_first_quorum(hosts)
+        for host in hosts:
+            host.stop()
+        second.shell(f"ip address add {VIP}/16 dev eth0")
+        first.write((1, 2), SECOND)
+        first.start()
+        time.sleep(7)
+        expect(address.longest_overlap() == 0, "the node does not start the stored address")
+        first.wait_for("restart with an empty state directory")
+        first.stop()
+        first.shell("rm -r $RELEVO_ROOT")
+        first.start()
+        lab.wait_owner("nodo1", address=SECOND)
+        expect(address.longest_overlap() == 0, "the advice of the log starts only the remaining address")
+
+
+def adopted_daemons() -> None:
+    """Outside a container, the daemons outlive the command. Another host holds the address when the command returns."""
+    with hosts_of(2) as (lab, (first, second)):
+        first.write((1,), f"{VIP}/16")
+        first.start(container=())
+        lab.wait_owner("nodo1")
+        first.send(signal.SIGSTOP)
+        os.kill(lab.pid_of("nodo1", "relevo", "supervise"), signal.SIGKILL)
+        first.stop(signal.SIGKILL)
+        second.shell(f"ip address add {VIP}/16 dev eth0")
+        first.start(container=())
+        lab.wait_owner("nodo2")
+        wait_until("the resource manager exits", lambda: not lab.pid_of("nodo1", "relevo-resmgrd"))
+        time.sleep(1)
+        first.seen = first.log.stat().st_size
+        time.sleep(6)
+        expect(b"resmgrd" not in first.log.read_bytes()[first.seen:], "the resource manager stays down during the conflict")
+        second.shell(f"ip address delete {VIP}/16 dev eth0")
+        lab.wait_owner("nodo1")
+
+
 def two_interfaces() -> None:
     """A second interface on the same network answers for the node's own address."""
     with hosts_of(1) as (lab, hosts), Ownership(lab) as address:
@@ -431,5 +488,5 @@ def keepalived() -> None:
 
 if __name__ == "__main__":
     SCENARIOS = (failover, reloads, node_changes, mistakes, ipv6, other_key, foreign_holder, two_interfaces, first_files, first_typo,
-                 overtaken_file, reused_address, group_changes, failed_stop, crashes, keepalived)
+                 overtaken_file, reused_address, added_conflict, removed_conflict, adopted_daemons, group_changes, failed_stop, crashes, keepalived)
     main({scenario.__name__: scenario for scenario in SCENARIOS}[sys.argv[1]])
