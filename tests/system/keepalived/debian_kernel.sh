@@ -1,7 +1,7 @@
 #!/bin/bash
 # Runs a system test on a Debian kernel of its own, in an emulator: this machine's may lack ip_vs, and then no keepalived balances load.
 #   tests/system/keepalived/debian_kernel.sh build/release tests/system/keepalived/balancing.py
-# The guest sees this machine's files and changes none. Needs root and the packages qemu-system-x86 and busybox-static. Not part of `make test`: it takes minutes.
+# The guest sees this machine's files and changes none. Needs root and the packages qemu-system-x86, kmod and busybox-static. Not part of `make test`: it takes minutes.
 # KERNEL_FLAVOR selects another Debian kernel, GUEST_MODULES lists the modules to load, and QEMU_DEVICE adds an emulated device.
 set -eu
 build=$(realpath "$1") test=$(realpath "$2") source=$(realpath "$(dirname "$0")/../../..")
@@ -10,10 +10,12 @@ kernel=$build/debian-kernel${KERNEL_FLAVOR:+-$flavor}
 if [ ! -d "$kernel/lib" ]; then
   mkdir -p "$kernel"
   name=$(apt-cache search --names-only "^linux-image-[0-9.-]*-$flavor-unsigned\$" | cut -d' ' -f1 | sort -V | tail -n 1)
-  (cd "$kernel" && apt-get download "$name" && dpkg-deb -x ./*.deb . && busybox depmod -b . "$(ls lib/modules)")
+  (cd "$kernel" && apt-get download "$name" && dpkg-deb -x ./*.deb .)
 fi
 version=$(ls "$kernel/lib/modules") modules=$kernel/lib/modules/$version/kernel work=$(mktemp -d)
 trap 'kill $files 2> /dev/null || true; rm -rf "$work"' EXIT
+# The modprobe of kmod needs the binary index, which the depmod of BusyBox does not write.
+[ -f "$modules/../modules.dep.bin" ] || depmod -b "$kernel" "$version"
 mkdir -p "$work/ram/bin" "$work/ram/dev" "$work/root"
 cp "$(command -v busybox)" "$work/ram/bin/busybox"
 first="virtio_ring virtio virtio_pci_modern_dev virtio_pci_legacy_dev virtio_pci fuse virtiofs overlay"

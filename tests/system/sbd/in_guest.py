@@ -31,8 +31,6 @@ def prepare_host() -> None:
         "mkdir -p /var/log/corosync; ip link set eth0 up; ip link set veth0 up; rm -rf /etc/corosync; echo 192.0.2.1 guest >> /etc/hosts")
     for users in ("relevo", "relevo-hostd"):
         run("systemd-sysusers", Path(f"packaging/systemd/{users}.sysusers").resolve())
-    if not shutil.which("modprobe"):
-        os.symlink("/bin/busybox", "/usr/sbin/modprobe")
     subprocess.Popen([f"{BIN}/relevo-hostd"], stdin=subprocess.DEVNULL)
     wait_until("relevo-hostd listens", Path("/run/relevo-hostd/hostd.sock").exists, 120, 1)
 
