@@ -9,7 +9,7 @@ from schedule import BUSY_LAB, IDLE_TIME, QUIET_LAB, Step
 SOURCE = Path(__file__).resolve().parents[2]
 SYSTEM = "python3 tests/system"
 CORPUS = "../shared/corpus"
-GUEST_TOOLS = ("qemu-system-x86_64", "/usr/lib/qemu/virtiofsd", "busybox", "cpio")
+GUEST_TOOLS = ("qemu-system-x86_64", "/usr/lib/qemu/virtiofsd", "busybox", "cpio", "depmod")
 FUZZ_TARGETS = sorted(path.name for path in (SOURCE / "tests/fuzz/corpus").iterdir())
 WATCHDOG_CHECKS = ("stalled_feed", "arbiter", "one_disk", "three_disks")
 WITNESS_CASES = ("watchdog", "unfenced", "disturbances", "stale_node", "store_process", "no_late_claim", "standby", "stop_all", "faulty_store", "lost_claim")
@@ -97,7 +97,8 @@ STEPS = [
     Step("guest.packages", "make deb BUILD={build}", 1, "deb"),
     *(guest(watchdog, f"self_fencing.py {watchdog}", 1) for watchdog in ("i6300esb", "itco", "softdog")),
     guest("storage", "storage.py", 2),
-    guest("storage_long_token", "storage.py --token 30000", 2),
+    # With this token timeout, DRBD notices a lost peer before the cluster does. guest.storage covers the other services and faults.
+    guest("storage_long_token", "storage.py --token 30000 --stacks drbd --only active_loses_power passive_loses_power cluster_link_cut", 2),
     *(guest(f"gfs2_{group}", f"cluster_file_systems.py --only {group}", 2) for group in ("faults", "operations", "variants")),
     guest("gfs2_endurance", "cluster_file_systems.py --only endurance --cycles 6", 2),
     guest("trial", "trial_isolation.py", 1),
