@@ -4,7 +4,6 @@ Warning: this test loads kernel modules and resets its host. It refuses to run o
 """
 import json
 import os
-import shutil
 import signal
 import subprocess
 import sys
