@@ -27,8 +27,8 @@ executor::OperationResult last_known_state(const executor::Operation& probe, boo
 }  // namespace
 
 void Controller::Impl::resume(Started& input, Turn& turn) {
+  unmanaged.restore(std::move(input.previous.unmanaged), input.goes_on && input.previous.attributes.has_value());
   own_attributes.restore(std::move(input.previous.attributes));
-  unmanaged.restore(std::move(input.previous.unmanaged));
   departures = std::move(input.previous.departures);
   fencing.unfencing_calls().learn(input.previous.unfencing_calls, /*members=*/{}, turn.now);
   if (input.may_run_anything) watchdog_guard.assume_unknown_resources();

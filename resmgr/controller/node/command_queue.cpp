@@ -7,6 +7,7 @@
 #include "resmgr/cib/limits.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/controller/replica/attribute_changes.hpp"
+#include "resmgr/model/unmanaged_attribute.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -202,8 +203,10 @@ void CommandQueue::send_unsent(const NodeView& node, Turn& turn) {
   if (replica.quorum().quorate && replica.takes_only_attributes())
     pending_.hold_if([&](const cib::Change& change) { return !changes_only_attributes(replica.cib(), change); });
   for (auto& command : pending_.take_unsent(may_change || replica.takes_only_attributes(), may_change)) {
-    const bool is_change = std::holds_alternative<cib::Change>(command.what);
-    node.send(command, turn, is_change ? groups::Guarantee::safe : groups::Guarantee::agreed);
+    const auto* write = std::get_if<AttributeRequest>(&command.what);
+    const bool is_safe = std::holds_alternative<cib::Change>(command.what) ||
+                         (write != nullptr && write->name == model::unmanaged_resources_attribute);
+    node.send(command, turn, is_safe ? groups::Guarantee::safe : groups::Guarantee::agreed);
   }
 }
 

@@ -8,11 +8,23 @@
 #include "resmgr/model/unmanaged_attribute.hpp"
 
 namespace relevo::controller {
+namespace {
+
+/// With fencing, the resources of a lost node wait for its fence, whether they are managed or not.
+bool needs_list(const Replica& replica) { return !replica.is_fencing_enabled() && replica.level() >= recovery_level; }
+
+}  // namespace
+
+void UnmanagedResources::restore(std::set<std::string> names, bool is_complete) {
+  names_ = std::move(names);
+  is_restored_ = is_complete;
+}
 
 void UnmanagedResources::search(const NodeView& node, WallTime now) {
+  const bool may_open_window = std::exchange(is_restored_, false) || has_expired(now);
   const bool has_actives = node.local.has_actives();
   evaluated_at_ = has_actives ? std::optional(now) : std::nullopt;
-  management_ = {};
+  const auto before = std::exchange(management_, {});
   std::set<std::string> found;
   if (has_actives && may_be_unmanaged(node.replica.cib())) {
     const auto view = node.local_view(now);
@@ -20,14 +32,39 @@ void UnmanagedResources::search(const NodeView& node, WallTime now) {
     for (const auto& active : view.actives)
       if (!management_.is_managed(active.resource)) found.insert(active.resource);
   }
+  std::erase_if(unconfirmed_, [&](const std::string& name) { return !found.contains(name); });
+  if (may_open_window && !node.replica.is_fencing_enabled())
+    for (const auto& name : found)
+      if (before.is_managed(name) && !names_.contains(name)) unconfirmed_.insert(name);
+  for (const auto& name : unconfirmed_) found.erase(name);
   if (std::exchange(names_, found) != found) is_reported_ = false;
+}
+
+// The list is sent with safe delivery. If it arrives in a partition with quorum, each member of that partition has it.
+void UnmanagedResources::confirm(const NodeView& node) {
+  const auto& replica = node.replica;
+  if (unconfirmed_.empty() || !node.sync.is_synced() || !replica.is_quorum_current() || !replica.may_act()) return;
+  if (attributes::transient(replica.cib(), node.uuid(), model::unmanaged_resources_attribute) != list(replica)) return;
+  names_.merge(unconfirmed_);
+  is_reported_ = false;
+}
+
+std::set<std::string> UnmanagedResources::all_names() const {
+  auto all = names_;
+  all.insert(unconfirmed_.begin(), unconfirmed_.end());
+  return all;
+}
+
+std::optional<std::string> UnmanagedResources::list(const Replica& replica) const {
+  if ((names_.empty() && unconfirmed_.empty()) || !needs_list(replica)) return std::nullopt;
+  return fmt::format("{}", fmt::join(all_names(), " "));
 }
 
 bool UnmanagedResources::is_cache_current(const NodeView& node, WallTime now) const {
   if (node.in_safe_mode) return true;
   UnmanagedResources fresh;
   fresh.search(node, now);
-  return fresh.names_ == names_;
+  return fresh.names_ == all_names();
 }
 
 bool UnmanagedResources::has_expired(WallTime now) const {
@@ -46,9 +83,12 @@ void UnmanagedResources::update(const ActiveChanges& changes, const NodeView& no
     searched_in_ = inputs;
     for (const auto& [resource, operation] : changes) {
       const bool is_unmanaged = node.local.is_active(resource) && !management_.is_managed(resource);
+      if (!is_unmanaged) unconfirmed_.erase(resource);
+      if (unconfirmed_.contains(resource)) continue;
       if (is_unmanaged ? names_.insert(resource).second : names_.erase(resource) > 0) is_reported_ = false;
     }
   }
+  confirm(node);
   if (node.sync.is_synced() && !std::exchange(is_reported_, true)) turn.out.unmanaged = names_;
 }
 
@@ -57,11 +97,8 @@ void UnmanagedResources::update(const ActiveChanges& changes, const NodeView& no
 void UnmanagedResources::publish(const NodeView& node, OwnAttributes& own_attributes) const {
   if (!node.sync.is_synced()) return;
   const std::string attribute(model::unmanaged_resources_attribute);
-  std::optional<std::string> list;
-  // With fencing, the resources of a lost node wait for its fence, whether they are managed or not.
-  if (!names_.empty() && !node.replica.is_fencing_enabled() && node.replica.level() >= recovery_level)
-    list = fmt::format("{}", fmt::join(names_, " "));
-  if (own_attributes.value(attribute) != list) own_attributes.write(attribute, list);
+  const auto value = list(node.replica);
+  if (own_attributes.value(attribute) != value) own_attributes.write(attribute, value);
 }
 
 }  // namespace relevo::controller

@@ -16,10 +16,13 @@ namespace relevo::controller {
 ///
 /// The search evaluates the configuration, so it is repeated only when one of its inputs changes, and once per second
 /// while the active resources change.
+///
+/// A date rule can open a maintenance window on a node that is already cut off. Without fencing, such a window
+/// therefore counts only once the other nodes know which resources it covers.
 class UnmanagedResources {
  public:
-  /// Takes the list that the previous process saved.
-  void restore(std::set<std::string> names) { names_ = std::move(names); }
+  /// Takes the list that the previous process saved. `is_complete` is false if that process has left no state.
+  void restore(std::set<std::string> names, bool is_complete);
   /// Makes the next update() repeat the search.
   void invalidate() { searched_in_.reset(); }
   /// Repeats the search if necessary. While this node is in sync, it passes a changed list to the daemon.
@@ -28,7 +31,7 @@ class UnmanagedResources {
   void publish(const NodeView& node, OwnAttributes& own_attributes) const;
   /// Returns the IDs of the resources.
   [[nodiscard]] const std::set<std::string>& names() const { return names_; }
-  /// Returns whether names() equals the result of a new search.
+  /// Returns whether a new search would find the same resources.
   [[nodiscard]] bool is_cache_current(const NodeView& node, WallTime now) const;
 
  private:
@@ -42,12 +45,20 @@ class UnmanagedResources {
   };
 
   void search(const NodeView& node, WallTime now);
+  /// Adds the unconfirmed resources to names() if the cluster has received them.
+  void confirm(const NodeView& node);
+  /// Returns the confirmed and the unconfirmed resources.
+  [[nodiscard]] std::set<std::string> all_names() const;
+  /// Returns the value that the node attribute should have.
+  [[nodiscard]] std::optional<std::string> list(const Replica& replica) const;
   /// Returns whether the cached result is out of date, because a date rule may have started or stopped applying.
   [[nodiscard]] bool has_expired(WallTime now) const;
 
   Management management_;
   std::optional<WallTime> evaluated_at_;  ///< the time for which `management_` is valid
   std::set<std::string> names_;
+  std::set<std::string> unconfirmed_;  ///< unmanaged through a date rule, but still stopped if this node is cut off
+  bool is_restored_ = false;           ///< `names_` is the complete list of the previous process
   bool is_reported_ = false;
   std::optional<Inputs> searched_in_;
 };
