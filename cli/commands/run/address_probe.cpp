@@ -19,6 +19,13 @@ std::vector<VirtualIp> virtual_ips_of(const run_file::File& file) {
   return all;
 }
 
+std::vector<VirtualIp> added_virtual_ips(const run_file::File& before, const run_file::File& after) {
+  const auto known = virtual_ips_of(before);
+  auto added = virtual_ips_of(after);
+  std::erase_if(added, [&](const VirtualIp& one) { return std::ranges::count(known, one.ip, &VirtualIp::ip) != 0; });
+  return added;
+}
+
 bool is_any_local(const std::vector<VirtualIp>& addresses) {
   net::Host host;
   const auto& present = host.addresses();
@@ -40,10 +47,9 @@ bool is_held_elsewhere(const VirtualIp& address) {
          });
 }
 
-std::string address_in_use(const run_file::File& file) {
-  const auto all = virtual_ips_of(file);
-  const auto used = std::ranges::find_if(all, is_held_elsewhere);
-  return used == all.end() ? "" : ip_text(used->ip);
+std::string address_in_use(const std::vector<VirtualIp>& addresses) {
+  const auto used = std::ranges::find_if(addresses, is_held_elsewhere);
+  return used == addresses.end() ? "" : ip_text(used->ip);
 }
 
 }  // namespace relevo::cli::run

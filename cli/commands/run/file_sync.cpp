@@ -114,7 +114,10 @@ Status FileSync::apply_file() {
         !safe)
       return safe;
   // New nodes can have a quorum of their own, while the cluster that holds the address does not know them yet.
-  if (const auto used = agreed_ ? "" : address_in_use(*file_); !used.empty()) {
+  // So can a single node whose state is older than its cluster.
+  const bool may_be_outside = !agreed_ || ring->members.size() == 1;
+  const auto added = added_virtual_ips(agreed_.value_or(run_file::File()), *file_);
+  if (const auto used = may_be_outside ? address_in_use(added) : ""; !used.empty()) {
     next_attempt_ = Clock::now() + probe_interval;
     holder_gone_at_ = Clock::now() + holder_timeout;
     return fail(msg::run::address_in_use(used));

@@ -160,7 +160,8 @@ run_file::File stored_file(const io::Root& root) {
 
 Result<run_file::FirstCib> write_first_cib(const io::Root& root, const run_file::File& file) {
   // The cluster may not know this node yet. With the addresses in their CIB, two new nodes could start them.
-  const auto kind = address_in_use(file).empty() ? run_file::FirstCib::with_addresses : run_file::FirstCib::empty;
+  const auto kind =
+      address_in_use(virtual_ips_of(file)).empty() ? run_file::FirstCib::with_addresses : run_file::FirstCib::empty;
   const auto document = run_file::first_cib(file, kind, io::local_now().at);
   if (!document) return pass(document.error());
   std::error_code ignored;

@@ -27,16 +27,6 @@ constexpr std::uint32_t longest_backoff_ms = 2000;
 /// Another partition would hold all addresses, so the start need not wait for a probe of each one.
 constexpr std::size_t enough_probes = 16;
 
-/// Returns every address that the resource manager may start while this node is alone.
-std::vector<VirtualIp> addresses_to_probe(const run_file::File& stored, const std::optional<run_file::File>& file) {
-  auto addresses = virtual_ips_of(stored);
-  // A node of a larger cluster cannot apply its file before it has met another one.
-  if (!file || stored.nodes.size() > 1) return addresses;
-  for (auto& listed : virtual_ips_of(*file))
-    if (std::ranges::count(addresses, listed.ip, &VirtualIp::ip) == 0) addresses.push_back(std::move(listed));
-  return addresses;
-}
-
 }  // namespace
 
 StartGuard::StartGuard(io::Root root)
@@ -46,7 +36,9 @@ StartGuard::StartGuard(io::Root root)
 
 std::optional<std::chrono::milliseconds> StartGuard::poll(const std::optional<run_file::File>& file) {
   if (has_ended_) return std::nullopt;
-  const auto addresses = addresses_to_probe(stored_file(root_), file);
+  // The resource manager starts the stored addresses. FileSync probes those that a file adds.
+  const auto stored = stored_file(root_);
+  const auto addresses = virtual_ips_of(file && stored.groups.empty() ? *file : stored);
   const auto ring = supervisor::ask_ring_summary(root_, ring_timeout);
   if (is_holding_ || !is_any_local(addresses)) last_without_address_ = Clock::now();
   if ((ring && ring->members.size() > 1) || addresses.empty() || Clock::now() > last_without_address_ + race_time) {
@@ -60,7 +52,10 @@ std::optional<std::chrono::milliseconds> StartGuard::poll(const std::optional<ru
     hold(ip_text(address.ip));
   } else if (!holder_gone_at_ || Clock::now() > *holder_gone_at_) {
     ++turn_;
-    if (++unanswered_ < std::min(addresses.size(), enough_probes)) return std::chrono::milliseconds(0);
+    // An address that the file omits may have been given to another host.
+    const bool probes_all = file && !added_virtual_ips(*file, stored).empty();
+    if (++unanswered_ < addresses.size() && (probes_all || unanswered_ < enough_probes))
+      return std::chrono::milliseconds(0);
     release(file);
   }
   return guard_interval;

@@ -308,6 +308,7 @@ def added_conflict() -> None:
         second.shell(f"ip address add {VIP}/16 dev eth0")
         first.write((1,), SECOND, f"{VIP}/16")
         first.start()
+        lab.wait_owner("nodo1", address=SECOND)
         time.sleep(5)
         second.shell(f"ip address delete {VIP}/16 dev eth0")
         lab.wait_owner("nodo1")
