@@ -36,6 +36,7 @@ STEPS = [
     *parts("simulation.fencing", 8, "{build}/tests/relevo_sim_cluster --fencing --hours 250 --jobs 2 {part}001", IDLE_TIME),
     *parts("simulation.watchdog", 10, "{build}/tests/relevo_sim_cluster --watchdog --hours 100 --jobs 2 {part}001", IDLE_TIME),
     *parts("simulation.witness", 2, "{build}/tests/relevo_sim_cluster --witness --hours 250 --jobs 2 {part}001", IDLE_TIME),
+    Step("simulation.no_fencing", "{build}/tests/relevo_sim_cluster --hours 250 --jobs 2 1001", IDLE_TIME),
 
     Step("simulation.forecasts", "{build}/tests/relevo_sim_cluster --forecasts --jobs 2 1 1700", IDLE_TIME),
     Step("simulation.removed_fixes", "python3 tests/sim/cluster/removed_fixes.py {build}", IDLE_TIME),
