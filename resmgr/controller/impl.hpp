@@ -185,7 +185,8 @@ struct Controller::Impl {
   // ---- used by all handlers
   /// Returns the read-only state that the parts receive as a parameter.
   [[nodiscard]] NodeView node_view() const {
-    return {replica, membership, sync, local, grace, unmanaged.names(), leader.utc_offset(), safe_mode.is_active()};
+    return {replica, membership, sync, local, grace, unmanaged.names(), leader.utc_offset(), safe_mode.is_active(),
+            unmanaged.has_unconfirmed()};
   }
   [[nodiscard]] bool is_dc() const { return sync.is_dc(membership.me(), replica); }
   void send(const Message& message, Turn& turn, groups::Guarantee guarantee = groups::Guarantee::agreed) const {

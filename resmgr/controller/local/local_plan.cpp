@@ -67,10 +67,35 @@ cib::Document single_node_cib(const LocalView& view, const std::string& name, bo
   return cib;
 }
 
+bool disables_management(const pugi::xml_node& node) {
+  static constexpr std::array<std::string_view, 4> unmanaged_if_false{
+      "is-managed", "is-managed-default", "stop-orphan-resources", "stop-removed-resources"};
+  if (std::string_view(node.name()) != "nvpair") return false;
+  const auto name = xml::attribute_or(node, "name");
+  const auto value = parse_bool(xml::attribute_or(node, "value"));
+  if (name == "maintenance" || name == "maintenance-mode") return value.value_or(false);
+  return !value.value_or(true) && std::ranges::count(unmanaged_if_false, name) != 0;
+}
+
+/// Inverts each setting below `parent` that can make a resource unmanaged.
+void enable_management(pugi::xml_node parent) {
+  while (const auto pair = parent.find_node(disables_management))
+    xml::set_attribute(pair, "value", parse_bool(xml::attribute_or(pair, "value")).value_or(false) ? "false" : "true");
+}
+
 Result<scheduler::Plan> plan_for(const LocalView& view, const std::string& name, bool demote) {
   scheduler::PlanOptions options;
   options.utc_offset = view.utc_offset;
-  return scheduler::plan(single_node_cib(view, name, demote), view.now, options);
+  auto cib = single_node_cib(view, name, demote);
+  if (view.stops_unmanaged) enable_management(cib.root());
+  return scheduler::plan(cib, view.now, options);
+}
+
+/// Turns the actions on these resources into milestones.
+void skip_resources(scheduler::Plan& plan, const std::set<std::string>& names) {
+  for (auto& action : plan.actions)
+    if (action.task != scheduler::Task::milestone && names.contains(scheduler::resource_at(plan, action.resource).name))
+      action.task = scheduler::Task::milestone;
 }
 
 std::set<std::string> stopped_resources(const scheduler::Plan& plan) {
@@ -123,16 +148,6 @@ void add_unordered_stop(scheduler::Plan& plan, const executor::Operation& active
 }  // namespace
 
 bool may_be_unmanaged(const cib::Document& cib) {
-  static constexpr std::array<std::string_view, 4> unmanaged_if_false{
-      "is-managed", "is-managed-default", "stop-orphan-resources", "stop-removed-resources"};
-  const auto disables_management = [](const pugi::xml_node& node) {
-    if (std::string_view(node.name()) != "nvpair") return false;
-    const auto name = xml::attribute_or(node, "name");
-    const auto value = parse_bool(xml::attribute_or(node, "value"));
-    if (name == "maintenance" || name == "maintenance-mode") return value.value_or(false);
-    return !value.value_or(true) &&
-           std::find(unmanaged_if_false.begin(), unmanaged_if_false.end(), name) != unmanaged_if_false.end();
-  };
   for (const auto& state : cib.section("status").children("node_state"))
     if (state.child("transient_attributes").find_node(disables_management)) return true;
   return !cib.configuration().find_node(disables_management).empty();
@@ -159,6 +174,7 @@ scheduler::Plan plan_local_stop(const LocalView& view, const std::set<std::strin
   // This comes first, because the actions that are only skipped must not become urgent.
   transition::mark_urgent_milestones(plan);
   keep_stops_only(plan);
+  if (view.stops_unmanaged) skip_resources(plan, unmanaged);
   const auto stopped = stopped_resources(plan);
   // A resource that the plan omits must not keep running on a node that is cut off.
   for (const auto& active : view.actives) {

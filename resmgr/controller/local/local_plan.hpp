@@ -22,7 +22,8 @@ struct LocalView {
   std::vector<executor::Operation> actives;  ///< LocalHistory::actives()
   WallTime now;
   std::chrono::seconds utc_offset{0};
-  bool may_plan = true;  ///< false in safe mode: resources are stopped without the scheduler, in no order
+  bool may_plan = true;          ///< false in safe mode: resources are stopped without the scheduler, in no order
+  bool stops_unmanaged = false;  ///< a resource must stop although the configuration makes it unmanaged
 };
 
 /// Says which resources are unmanaged or in maintenance mode on this node. A local stop or a shutdown skips them.

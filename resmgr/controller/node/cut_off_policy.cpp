@@ -28,7 +28,8 @@ bool CutOffPolicy::is_cut_off(const NodeView& node, Instant now) const {
   if (node.grace.is_running(now)) return false;
   if (!has_acted_ && now < startup_wait_end()) return false;
   if (!node.membership.is_connected()) return true;
-  if (!replica.stops_without_quorum()) return false;
+  // With exempt resources, the DC of this partition stops the others. It would skip those that are unmanaged.
+  if (!replica.stops_without_quorum() && !node.has_unconfirmed_unmanaged) return false;
   // A new process needs both a sync and quorum. Later, resources keep running during a sync, and also while the arbiter
   // has yet to choose between two halves.
   if (!has_acted_) return !node.sync.is_synced() || !replica.quorum().quorate;

@@ -25,6 +25,7 @@ struct NodeView {
   const std::set<std::string>& unmanaged;  ///< the active resources that the cluster must not stop
   std::chrono::seconds utc_offset;         ///< for the evaluation of rules
   bool in_safe_mode;                       ///< nothing may run the scheduler or evaluate rules
+  bool has_unconfirmed_unmanaged = false;  ///< see UnmanagedResources
 
   /// Returns this node's ID.
   [[nodiscard]] NodeId id() const { return membership.me().node; }
@@ -38,7 +39,7 @@ struct NodeView {
   [[nodiscard]] bool has_to_stop() const { return local.has_actives_besides(unmanaged); }
   /// Returns the input for a plan that this node makes without a DC.
   [[nodiscard]] LocalView local_view(WallTime wall) const {
-    return {replica.cib(), name(), local.actives(), wall, utc_offset, !in_safe_mode};
+    return {replica.cib(), name(), local.actives(), wall, utc_offset, !in_safe_mode, has_unconfirmed_unmanaged};
   }
   /// Adds a multicast to the step's output.
   void send(const Message& message, Turn& turn, groups::Guarantee guarantee = groups::Guarantee::agreed) const {

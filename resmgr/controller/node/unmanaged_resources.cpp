@@ -6,6 +6,7 @@
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/controller/sync/disks.hpp"
 #include "resmgr/model/unmanaged_attribute.hpp"
+#include "resmgr/scheduler/holds/absent_nodes.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -21,32 +22,55 @@ void UnmanagedResources::restore(std::set<std::string> names, bool is_complete) 
 }
 
 void UnmanagedResources::search(const NodeView& node, WallTime now) {
-  const bool may_open_window = std::exchange(is_restored_, false) || has_expired(now);
+  const bool knows_previous_state = std::exchange(is_restored_, false) || evaluated_at_.has_value();
+  // The other nodes hold all resources of a lost node that a rule can put in maintenance mode.
+  const bool is_expected = has_expired(now) && scheduler::is_node_in_maintenance(node.replica.cib(), node.uuid());
   const bool has_actives = node.local.has_actives();
   evaluated_at_ = has_actives ? std::optional(now) : std::nullopt;
   const auto before = std::exchange(management_, {});
-  std::set<std::string> found;
+  auto obsolete = all_names();
   if (has_actives && may_be_unmanaged(node.replica.cib())) {
     const auto view = node.local_view(now);
     management_ = read_management(view);
-    for (const auto& active : view.actives)
-      if (!management_.is_managed(active.resource)) found.insert(active.resource);
+    for (const auto& active : view.actives) {
+      if (management_.is_managed(active.resource)) continue;
+      obsolete.erase(active.resource);
+      add(active.resource, knows_previous_state && !is_expected && before.is_managed(active.resource), node);
+    }
   }
-  std::erase_if(unconfirmed_, [&](const std::string& name) { return !found.contains(name); });
-  if (may_open_window && !node.replica.is_fencing_enabled())
-    for (const auto& name : found)
-      if (before.is_managed(name) && !names_.contains(name)) unconfirmed_.insert(name);
-  for (const auto& name : unconfirmed_) found.erase(name);
-  if (std::exchange(names_, found) != found) is_reported_ = false;
+  for (const auto& name : obsolete) remove(name);
 }
 
-// The list is sent with safe delivery. If it arrives in a partition with quorum, each member of that partition has it.
-void UnmanagedResources::confirm(const NodeView& node) {
-  const auto& replica = node.replica;
-  if (unconfirmed_.empty() || !node.sync.is_synced() || !replica.is_quorum_current() || !replica.may_act()) return;
-  if (attributes::transient(replica.cib(), node.uuid(), model::unmanaged_resources_attribute) != list(replica)) return;
-  names_.merge(unconfirmed_);
+void UnmanagedResources::add(const std::string& name, bool was_managed, const NodeView& node) {
+  if (names_.contains(name) || unconfirmed_.contains(name)) return;
+  // A DC starts only the resources that it regards as managed.
+  if (!node.replica.is_fencing_enabled() && (was_managed || node.local.is_in_flight(name, "start")))
+    unconfirmed_.insert(name);
+  else
+    keep(name);
+}
+
+void UnmanagedResources::keep(const std::string& name) {
+  names_.insert(name);
   is_reported_ = false;
+}
+
+void UnmanagedResources::remove(const std::string& name) {
+  unconfirmed_.erase(name);
+  if (names_.erase(name) > 0) is_reported_ = false;
+}
+
+void UnmanagedResources::confirm(const NodeView& node) {
+  if (unconfirmed_.empty() || node.has_lost_cluster()) return;
+  const auto& replica = node.replica;
+  // The list is sent with safe delivery. If it arrives in a partition with quorum, each member of that partition has
+  // it.
+  const bool is_received =
+      node.sync.is_synced() && replica.is_quorum_current() && replica.may_act() &&
+      attributes::transient(replica.cib(), node.uuid(), model::unmanaged_resources_attribute) == list(replica);
+  for (const auto& name : unconfirmed_)
+    if (is_received || replica.may_start_without_quorum(name)) keep(name);
+  std::erase_if(unconfirmed_, [this](const std::string& name) { return names_.contains(name); });
 }
 
 std::set<std::string> UnmanagedResources::all_names() const {
@@ -64,7 +88,7 @@ bool UnmanagedResources::is_cache_current(const NodeView& node, WallTime now) co
   if (node.in_safe_mode) return true;
   UnmanagedResources fresh;
   fresh.search(node, now);
-  return fresh.names_ == all_names();
+  return fresh.all_names() == all_names();
 }
 
 bool UnmanagedResources::has_expired(WallTime now) const {
@@ -82,10 +106,10 @@ void UnmanagedResources::update(const ActiveChanges& changes, const NodeView& no
       search(node, turn.wall);
     searched_in_ = inputs;
     for (const auto& [resource, operation] : changes) {
-      const bool is_unmanaged = node.local.is_active(resource) && !management_.is_managed(resource);
-      if (!is_unmanaged) unconfirmed_.erase(resource);
-      if (unconfirmed_.contains(resource)) continue;
-      if (is_unmanaged ? names_.insert(resource).second : names_.erase(resource) > 0) is_reported_ = false;
+      if (node.local.is_active(resource) && !management_.is_managed(resource))
+        add(resource, /*was_managed=*/false, node);
+      else
+        remove(resource);
     }
   }
   confirm(node);

@@ -17,8 +17,8 @@ namespace relevo::controller {
 /// The search evaluates the configuration, so it is repeated only when one of its inputs changes, and once per second
 /// while the active resources change.
 ///
-/// A date rule can open a maintenance window on a node that is already cut off. Without fencing, such a window
-/// therefore counts only once the other nodes know which resources it covers.
+/// A resource can become unmanaged on a node that is already cut off, for example through a date rule. Without fencing,
+/// it is therefore *unconfirmed* until the other nodes have received this node's list. A local stop still stops it.
 class UnmanagedResources {
  public:
   /// Takes the list that the previous process saved. `is_complete` is false if that process has left no state.
@@ -31,6 +31,8 @@ class UnmanagedResources {
   void publish(const NodeView& node, OwnAttributes& own_attributes) const;
   /// Returns the IDs of the resources.
   [[nodiscard]] const std::set<std::string>& names() const { return names_; }
+  /// Returns whether a resource is unconfirmed.
+  [[nodiscard]] bool has_unconfirmed() const { return !unconfirmed_.empty(); }
   /// Returns whether a new search would find the same resources.
   [[nodiscard]] bool is_cache_current(const NodeView& node, WallTime now) const;
 
@@ -45,7 +47,11 @@ class UnmanagedResources {
   };
 
   void search(const NodeView& node, WallTime now);
-  /// Adds the unconfirmed resources to names() if the cluster has received them.
+  /// `was_managed` is true if the other nodes may still expect this node to stop the resource.
+  void add(const std::string& name, bool was_managed, const NodeView& node);
+  void keep(const std::string& name);
+  void remove(const std::string& name);
+  /// Keeps each unconfirmed resource that the cluster has received, or that runs without quorum anyway.
   void confirm(const NodeView& node);
   /// Returns the confirmed and the unconfirmed resources.
   [[nodiscard]] std::set<std::string> all_names() const;
@@ -57,8 +63,8 @@ class UnmanagedResources {
   Management management_;
   std::optional<WallTime> evaluated_at_;  ///< the time for which `management_` is valid
   std::set<std::string> names_;
-  std::set<std::string> unconfirmed_;  ///< unmanaged through a date rule, but still stopped if this node is cut off
-  bool is_restored_ = false;           ///< `names_` is the complete list of the previous process
+  std::set<std::string> unconfirmed_;
+  bool is_restored_ = false;  ///< `names_` is the complete list of the previous process
   bool is_reported_ = false;
   std::optional<Inputs> searched_in_;
 };

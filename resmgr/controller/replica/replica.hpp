@@ -141,6 +141,8 @@ class Replica {
   [[nodiscard]] Duration process_grace() const { return cib_.process_grace(); }
   /// Each node of a partition without quorum stops all its resources by itself. Otherwise the DC still plans.
   [[nodiscard]] bool stops_without_quorum() const;
+  /// Returns whether this partition may run the resource although it has no quorum.
+  [[nodiscard]] bool may_start_without_quorum(const std::string& resource) const;
   [[nodiscard]] bool ignores_quorum() const { return cib_.ignores_quorum(); }
   /// This partition has no quorum, and its DC plans only because some resources need none (`requires=nothing`).
   [[nodiscard]] bool runs_exempt_resources() const;
@@ -280,7 +282,6 @@ class Replica {
   [[nodiscard]] bool has_votes() const { return is_enough(seniority()); }
   /// The resources that may run although this partition has no quorum. Empty while it has quorum.
   [[nodiscard]] const std::set<std::string>& exempt_resources() const;
-  [[nodiscard]] bool may_start_without_quorum(const std::string& resource) const;
   bool refresh_rights();
   void refresh_attributes();
   /// `are_new`: they were added to a running cluster, so they have never run a resource.

@@ -43,16 +43,6 @@ struct AbsentCopy {
 };
 using AbsentCopies = std::multimap<std::string, AbsentCopy>;
 
-/// Returns whether the node is in maintenance mode. Its resources are then not stopped, even if it leaves or is cut
-/// off.
-bool is_node_in_maintenance(const cib::Document& cib, std::string_view id) {
-  if (const auto value = attributes::transient(cib, id, "maintenance")) return parse_bool(*value).value_or(false);
-  const auto node = xml::child(cib.section("nodes"), "node", id);
-  // A rule may have been true when the node was lost, so every possible value counts.
-  return std::ranges::any_of(rules::AttributeReader(node).possible_values({node}, "instance_attributes", "maintenance"),
-                             [](const auto& setting) { return parse_bool(setting.value).value_or(false); });
-}
-
 /// Returns the resources that a lost node does not stop, as it reported them before it was lost.
 std::set<std::string> unmanaged_on_lost_node(const cib::Document& cib, std::string_view id) {
   const auto list = attributes::transient(cib, id, model::unmanaged_resources_attribute);
@@ -110,6 +100,14 @@ void warn_about_unmanaged_copies(const AbsentCopies& copies, Plan& plan) {
 }
 
 }  // namespace
+
+bool is_node_in_maintenance(const cib::Document& cib, std::string_view id) {
+  if (const auto value = attributes::transient(cib, id, "maintenance")) return parse_bool(*value).value_or(false);
+  const auto node = xml::child(cib.section("nodes"), "node", id);
+  // A rule may have been true when the node was lost, so every possible value counts.
+  return std::ranges::any_of(rules::AttributeReader(node).possible_values({node}, "instance_attributes", "maintenance"),
+                             [](const auto& setting) { return parse_bool(setting.value).value_or(false); });
+}
 
 bool has_resources_on_absent_nodes(const cib::Document& document) { return !copies_on_absent_nodes(document).empty(); }
 

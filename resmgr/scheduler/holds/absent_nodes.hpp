@@ -3,6 +3,7 @@
 
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "resmgr/cib/document.hpp"
@@ -19,6 +20,10 @@ namespace relevo::scheduler {
 /// The histories of `ignored_nodes` are not read.
 void hold_if_active_on_absent_node(const cib::Document& document, const std::set<std::string>& ignored_nodes,
                                    Plan& plan);
+
+/// Returns whether the node is in maintenance mode. Its resources are then not stopped, even if it leaves or is cut
+/// off.
+[[nodiscard]] bool is_node_in_maintenance(const cib::Document& cib, std::string_view id);
 
 /// Returns whether the CIB has a history that can cause this hold. This is much faster than computing a plan.
 [[nodiscard]] bool has_resources_on_absent_nodes(const cib::Document& document);

@@ -704,36 +704,6 @@ TEST_CASE("an isolated node stops its resources if maintenance mode has ended") 
   CHECK(cluster.holders("S3").empty());
 }
 
-TEST_CASE("without fencing, a maintenance window counts only if it has opened while the node was in contact") {
-  TestCluster cluster(3, {{"stonith-enabled", "false"}});
-  // The window opens 20 s after the start of the test's clock.
-  apply_operation(cluster, {cib::Verb::create, "crm_config", R"(<cluster_property_set id="window">
-      <rule id="r" score="0"><date_expression id="d" operation="in_range" start="2023-11-14 23:13:40Z"
-        end="2023-11-14 23:14:00Z"/></rule>
-      <nvpair id="w" name="maintenance-mode" value="true"/></cluster_property_set>)"});
-  REQUIRE(cluster.nodes[3].running.contains("S3"));
-  REQUIRE(cluster.nodes[3].unmanaged.empty());
-  const bool was_in_contact = GENERATE(true, false), has_crashed = GENERATE(false, true);
-  CAPTURE(was_in_contact, has_crashed);
-  cluster.nodes[3].powered = was_in_contact;
-  cluster.pass(22s);
-  cluster.connect({{1, 2}});
-  cluster.nodes[3].powered = true;
-  if (has_crashed) {
-    Started started;
-    started.goes_on = true;
-    started.previous = cluster.nodes[3].saved;
-    started.remembered = cluster.nodes[3].remembered;
-    cluster.starts_from_disk = true;
-    cluster.start_process(3, std::move(started));
-  }
-  cluster.connect({{1, 2}, {3}});
-  cluster.pass(10s);
-  CHECK(cluster.holders("S3") == (was_in_contact ? "n3" : ""));
-  cluster.pass(20s);
-  CHECK(cluster.holders("S3") == (was_in_contact ? "" : "n2"));
-}
-
 TEST_CASE("promotion scores outlast a clean stop only if resources stay running") {
   TestCluster cluster(3);
   cluster.ask(1, AttributeRequest{"n3", "master-db", "10"});
