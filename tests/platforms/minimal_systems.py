@@ -26,13 +26,17 @@ def run_in(tree: Path, script: str, *bindings: str) -> str:
 def use_c_library(tree: Path, version: str) -> None:
     """Makes the installed programs load this glibc. Debian's own programs need a newer one than that of EL 9."""
     conda = tree.parent / "conda"
-    run("micromamba", "create", "--yes", "--quiet", "--prefix", conda, "--channel", "conda-forge", f"sysroot_linux-64={version}", timeout=900)
+    run("micromamba", "create", "--yes", "--quiet", "--prefix", conda, "--override-channels", "--channel", "conda-forge", f"sysroot_linux-64={version}", timeout=900)
     (tree / "opt/glibc").mkdir()
     for library in (conda / "x86_64-conda-linux-gnu/sysroot/lib64").glob("*.so.[0-9]"):
         shutil.copy(library, tree / "opt/glibc")
     for path in (tree / "usr/local").rglob("*"):
         if path.is_file() and not path.is_symlink() and path.read_bytes()[:4] == b"\x7fELF":
-            run("patchelf", "--set-interpreter", LOADER, "--force-rpath", "--set-rpath", f"/opt/glibc:/{LIBRARIES}", path)
+            interpreter = [] if ".so" in path.suffixes else ["--set-interpreter", LOADER]
+            run("patchelf", *interpreter, "--force-rpath", "--set-rpath", f"/opt/glibc:/{LIBRARIES}", path)
+            # The demonstration loads no shared library of Relevo, so the loader checks the symbols of each file.
+            said = run_in(tree, f"LD_TRACE_LOADED_OBJECTS=1 LD_WARN=1 LD_BIND_NOW=1 {LOADER} /{path.relative_to(tree)}")
+            assert not re.search(r"undefined symbol|not found", said), f"{path.name} does not load with glibc {version}:\n{said}"
     expect(f"version {version}" in run_in(tree, f"{LOADER} --version"), f"the C library has version {version}")
     loaded = run_in(tree, "LD_TRACE_LOADED_OBJECTS=1 /usr/local/sbin/relevo-hostd")
     expect(all(f"=> /opt/glibc/{name}" in loaded for name in ("libc.so.6", "libm.so.6")), "the programs load it")
