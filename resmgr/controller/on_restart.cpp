@@ -27,7 +27,7 @@ executor::OperationResult last_known_state(const executor::Operation& probe, boo
 }  // namespace
 
 void Controller::Impl::resume(Started& input, Turn& turn) {
-  unmanaged.restore(std::move(input.previous.unmanaged), input.goes_on && input.previous.attributes.has_value());
+  unmanaged.restore(input.previous, input.goes_on);
   own_attributes.restore(std::move(input.previous.attributes));
   departures = std::move(input.previous.departures);
   fencing.unfencing_calls().learn(input.previous.unfencing_calls, /*members=*/{}, turn.now);

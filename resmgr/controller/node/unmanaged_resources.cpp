@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "common/base/text.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/controller/sync/disks.hpp"
 #include "resmgr/model/unmanaged_attribute.hpp"
@@ -16,9 +17,12 @@ bool needs_list(const Replica& replica) { return !replica.is_fencing_enabled() &
 
 }  // namespace
 
-void UnmanagedResources::restore(std::set<std::string> names, bool is_complete) {
-  names_ = std::move(names);
-  is_restored_ = is_complete;
+void UnmanagedResources::restore(const RestartState& previous, bool has_crashed) {
+  names_ = previous.unmanaged;
+  if (!has_crashed || !previous.attributes) return;
+  is_restored_ = true;
+  const auto found = previous.attributes->find("maintenance");
+  was_in_maintenance_ = found != previous.attributes->end() && parse_bool(found->second).value_or(false);
 }
 
 void UnmanagedResources::search(const NodeView& node, WallTime now) {
@@ -29,9 +33,9 @@ void UnmanagedResources::search(const NodeView& node, WallTime now) {
   evaluated_at_ = has_actives ? std::optional(now) : std::nullopt;
   const auto before = std::exchange(management_, {});
   auto obsolete = all_names();
-  if (has_actives && may_be_unmanaged(node.replica.cib())) {
+  if (has_actives && (was_in_maintenance_ || may_be_unmanaged(node.replica.cib()))) {
     const auto view = node.local_view(now);
-    management_ = read_management(view);
+    management_ = was_in_maintenance_ ? Management{.configured = {}, .manages_others = false} : read_management(view);
     for (const auto& active : view.actives) {
       if (management_.is_managed(active.resource)) continue;
       obsolete.erase(active.resource);
@@ -87,6 +91,7 @@ std::optional<std::string> UnmanagedResources::list(const Replica& replica) cons
 bool UnmanagedResources::is_cache_current(const NodeView& node, WallTime now) const {
   if (node.in_safe_mode) return true;
   UnmanagedResources fresh;
+  fresh.was_in_maintenance_ = was_in_maintenance_;
   fresh.search(node, now);
   return fresh.all_names() == all_names();
 }
@@ -97,6 +102,7 @@ bool UnmanagedResources::has_expired(WallTime now) const {
 }
 
 void UnmanagedResources::update(const ActiveChanges& changes, const NodeView& node, Turn& turn) {
+  if (node.sync.is_synced() && std::exchange(was_in_maintenance_, false)) invalidate();
   // Finding the unmanaged resources evaluates the configuration, so safe mode keeps the previous process's result.
   if (!node.in_safe_mode) {
     const auto& cib = node.replica.cib();

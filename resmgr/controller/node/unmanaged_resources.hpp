@@ -21,8 +21,8 @@ namespace relevo::controller {
 /// it is therefore *unconfirmed* until the other nodes have received this node's list. A local stop still stops it.
 class UnmanagedResources {
  public:
-  /// Takes the list that the previous process saved. `is_complete` is false if that process has left no state.
-  void restore(std::set<std::string> names, bool is_complete);
+  /// Takes the list that the previous process saved.
+  void restore(const RestartState& previous, bool has_crashed);
   /// Makes the next update() repeat the search.
   void invalidate() { searched_in_.reset(); }
   /// Repeats the search if necessary. While this node is in sync, it passes a changed list to the daemon.
@@ -65,6 +65,8 @@ class UnmanagedResources {
   std::set<std::string> names_;
   std::set<std::string> unconfirmed_;
   bool is_restored_ = false;  ///< `names_` is the complete list of the previous process
+  /// The previous process had the transient attribute `maintenance`. The CIB lacks it until the first sync.
+  bool was_in_maintenance_ = false;
   bool is_reported_ = false;
   std::optional<Inputs> searched_in_;
 };

@@ -47,6 +47,14 @@ class WindowCluster : public TestCluster {
     connect({{1, 2}});
     nodes[3].powered = true;
   }
+  void crash() {
+    Started started;
+    started.goes_on = true;
+    started.previous = nodes[3].saved;
+    started.remembered = nodes[3].remembered;
+    starts_from_disk = true;
+    start_process(3, std::move(started));
+  }
   void isolate() {
     connect({{1, 2}, {3}});
     pass(10s);
@@ -60,14 +68,7 @@ TEST_CASE_METHOD(WindowCluster, "a maintenance window counts only if it has open
   const bool was_in_contact = GENERATE(true, false), has_crashed = GENERATE(false, true);
   CAPTURE(was_in_contact, has_crashed);
   was_in_contact ? pass(22s) : miss_opening();
-  if (has_crashed) {
-    Started started;
-    started.goes_on = true;
-    started.previous = nodes[3].saved;
-    started.remembered = nodes[3].remembered;
-    starts_from_disk = true;
-    start_process(3, std::move(started));
-  }
+  if (has_crashed) crash();
   isolate();
   CHECK(holders("S3") == (was_in_contact ? "n3" : ""));
   pass(20s);
@@ -109,5 +110,18 @@ TEST_CASE_METHOD(WindowCluster, "a node keeps its resources in a missed window o
                            window));
   miss_opening();
   isolate();
+  CHECK(holders("S3") == "n3");
+}
+
+TEST_CASE_METHOD(WindowCluster,
+                 "an isolated node with a transient maintenance attribute keeps resources after a crash") {
+  ask(1, AttributeRequest{"n3", "maintenance", "true"});
+  isolate();
+  nodes[3].log.clear();
+  crash();
+  isolate();
+  CHECK(holders("S3") == "n3");
+  isolate();  // the new process syncs in its second ring
+  REQUIRE_THAT(nodes[3].log, Catch::Contains("in sync with 1 of 1"));
   CHECK(holders("S3") == "n3");
 }
