@@ -11,6 +11,7 @@ SYSTEM = "python3 tests/system"
 CORPUS = "../shared/corpus"
 GUEST_TOOLS = ("qemu-system-x86_64", "/usr/lib/qemu/virtiofsd", "busybox", "cpio", "depmod")
 FUZZ_TARGETS = sorted(path.name for path in (SOURCE / "tests/fuzz/corpus").iterdir())
+SHARES = ("nfs", "smb")
 WATCHDOG_CHECKS = ("stalled_feed", "arbiter", "one_disk", "three_disks")
 WITNESS_CASES = ("watchdog", "unfenced", "disturbances", "stale_node", "store_process", "no_late_claim", "standby", "stop_all", "faulty_store", "lost_claim")
 
@@ -105,7 +106,8 @@ STEPS = [
     guest("trial", "trial_isolation.py", 1),
     guest("cluster_update", "cluster_update.py", 2),
     # The steps witness.* repeat these faults more often.
-    *(guest(f"witness_{share}", f"witness_share.py {share} --runs 3 --outage 600", 2, 90) for share in ("nfs", "smb")),
+    *(guest(f"witness_{share}", f"witness_share.py {share} --runs 3", 2) for share in SHARES),
+    *(guest(f"witness_{share}_outage", f"witness_share.py {share} --only hung_mount hung_mount_of_holder --outage 600", 1) for share in SHARES),
     Step("guest.live_migration", "python3 tests/guests/live_migration.py", 1),
     Step("guest.watchdog", "tests/system/keepalived/debian_watchdog.sh {build}", 1, needs=GUEST_TOOLS),
     Step("guest.load_balancing", "tests/system/keepalived/debian_kernel.sh {build} tests/system/keepalived/balancing.py", 2, needs=GUEST_TOOLS),
