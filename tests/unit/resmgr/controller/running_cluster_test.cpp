@@ -399,7 +399,7 @@ TEST_CASE("a resource is stopped on the target of a migration whose source has l
   cluster.power_off(3);
   cluster.connect({{1, 2}});
   cluster.pass(10s);
-  CHECK_THAT(cluster.actions(), Catch::Matches(".*stop S3 on n2, .*start S3 on n2"));
+  CHECK_THAT(cluster.actions(), Catch::Matchers::Matches(".*stop S3 on n2, .*start S3 on n2"));
 }
 
 TEST_CASE("a live migration is completed if its target becomes unavailable, and the resource migrates again") {
