@@ -54,7 +54,8 @@ std::optional<std::chrono::milliseconds> StartGuard::poll(const std::optional<ru
     ++turn_;
     // An address that the file omits may have been given to another host.
     const bool probes_all = file && !added_virtual_ips(*file, stored).empty();
-    if (++unanswered_ < addresses.size() && (probes_all || unanswered_ < enough_probes))
+    ++unanswered_;
+    if (unanswered_ < addresses.size() && (probes_all || unanswered_ < enough_probes))
       return std::chrono::milliseconds(0);
     release(file);
   }
