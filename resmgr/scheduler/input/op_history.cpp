@@ -115,7 +115,11 @@ std::optional<WallTime> HistoryReplay::expiry_of(const HistoryEntry& entry) cons
 void HistoryReplay::apply(EntryIndex at) {
   auto& entry = cluster_.entries[at];
   if (entry.task == AgentTask::notify) return;
-  if (resource_.has_roles() && op_history::is_last_parameters_id(entry.text("id"))) return;
+  if (resource_.has_roles() && op_history::is_last_parameters_id(entry.text("id"))) {
+    // During a promotion or a demotion, only this entry may still show that a restart has followed a failure.
+    if (entry.task == AgentTask::start && entry.result == model::ocf_ok) resolve_failures();
+    return;
+  }
   // An earlier migration away from this node says nothing about a later start here, even if that start has failed.
   if (entry.task == AgentTask::start || entry.task == AgentTask::migrate_from) history_.migrate_to.reset();
   // A start follows a stop, whose entry it has replaced.
