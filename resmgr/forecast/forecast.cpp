@@ -173,7 +173,7 @@ class Predictor {
       result_.transitions.push_back({std::move(plan), {}});
       return true;
     }
-    if (finish_shutdown(cluster) || reset_nodes(cluster)) return true;
+    if (finish_shutdown(cluster) || reset_nodes(cluster) || unlock_resources(cluster)) return true;
     note_blocked_fences(plan);
     result_.last_plan = std::move(plan);
     summarize(cluster);
@@ -314,6 +314,15 @@ class Predictor {
       const auto& node = cluster.nodes[cluster.histories[instance.active.front()].node];
       if (node.shutdown && node.online) writer.lock(node.name, instance.history_name);
     }
+  }
+
+  /// In an idle cluster, the controller removes the locks of each node that has returned. Returns whether one had any.
+  bool unlock_resources(const ClusterState& cluster) {
+    if (!cluster.options.is_on("shutdown-lock")) return false;
+    StatusWriter writer(document().root(), time_);
+    return std::ranges::any_of(cluster.nodes, [&](const auto& node) {
+      return node.kind == scheduler::NodeKind::cluster && node.online && !node.shutdown && writer.unlock(node.name);
+    });
   }
 
   void execute(Plan plan, const SimulationOptions& simulation) {

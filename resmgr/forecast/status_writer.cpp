@@ -247,6 +247,13 @@ void StatusWriter::lock(std::string_view node, std::string_view resource) {
     set(history.element(), "shutdown-lock", std::to_string(now_.seconds));
 }
 
+bool StatusWriter::unlock(std::string_view node) {
+  bool had_lock = false;
+  for (const auto history : op_history::NodeHistory(node_state(node)).resources())
+    had_lock = history.element().remove_attribute("shutdown-lock") || had_lock;
+  return had_lock;
+}
+
 void StatusWriter::set_stopped(std::string_view node) {
   auto state = node_state(node);
   state.remove_child("transient_attributes");

@@ -66,6 +66,8 @@ class StatusWriter {
 
   /// Sets the shutdown lock of a resource that has a history on the node.
   void lock(std::string_view node, std::string_view resource);
+  /// Removes the shutdown locks of the node. Returns whether it had any.
+  bool unlock(std::string_view node);
 
   /// Marks the node as down after a clean shutdown. Its history stays, because it shows what the node has left running.
   void set_stopped(std::string_view node);
