@@ -25,12 +25,20 @@ constexpr auto witness_time = std::chrono::seconds(10);
 /// The DC evaluates date rules by its own clock, which may be behind that of this node.
 constexpr auto replan_time = std::chrono::seconds(5);
 
+bool has_node_with(const Replica& replica, Standing wanted) {
+  for (const auto& state : replica.cib().section("status").children("node_state"))
+    if (standing(replica.cib(), xml::attribute_or(state, "id")) == wanted) return true;
+  return false;
+}
+
 /// Without quorum, the DC cannot declare a node lost whose resource manager has died, and therefore never becomes idle.
 bool waits_for_quorum(const Replica& replica) {
-  if (replica.may_act()) return false;
-  for (const auto& state : replica.cib().section("status").children("node_state"))
-    if (standing(replica.cib(), xml::attribute_or(state, "id")) == Standing::process_gone) return true;
-  return false;
+  return !replica.may_act() && has_node_with(replica, Standing::process_gone);
+}
+
+/// A DC that repeats a failing fence does not become idle either, and a stop can be ordered after that fence.
+bool waits_for_fence(const Replica& replica) {
+  return replica.is_fencing_enabled() && !replica.has_pending() && has_node_with(replica, Standing::lost);
 }
 
 /// A resource whose monitor has found it stopped is no longer active here, but the DC still expects its stop.
@@ -70,7 +78,9 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
     replan_ends_ = turn.now + replan_time;
   // If the DC is idle while a resource is still active here, the stop has failed.
   const bool is_dc_finished = (replica.is_idle() && turn.now >= replan_ends_) || waits_for_quorum(replica);
-  const bool dc_stop_failed = is_announced && is_dc_finished;
+  // A node that left with its resources after the whole time would be fenced.
+  const bool is_stuck = turn.now > *began_ + replica.option("shutdown-escalation") / 2 && waits_for_fence(replica);
+  const bool dc_stop_failed = is_announced && (is_dc_finished || is_stuck);
   // A sync is short, so the node waits for it. The DC then moves the resources in the correct cluster-wide order.
   const bool is_in_round = connected && node.sync.was_synced() && node.sync.round().is_active();
   const bool is_syncing = is_in_round && replica.quorum().quorate;

@@ -18,6 +18,9 @@ add_test(NAME "sim_cluster: the forecasts for 100 clusters come true" COMMAND re
 add_test(NAME "sim_cluster: the history of a lost node does not prevent a shutdown lock" COMMAND relevo_sim_cluster --forecasts 118)
 add_test(NAME "sim_cluster: with freeze, a booting node waits before it starts an exempt resource" COMMAND relevo_sim_cluster --forecasts 373)
 add_test(NAME "sim_cluster: a node that stops without quorum is not fenced" COMMAND relevo_sim_cluster --forecasts 509)
+add_test(NAME "sim_cluster: a forecast ends the shutdown locks of a node that returns" COMMAND relevo_sim_cluster --forecasts 229)
+add_test(NAME "sim_cluster: a node that stops during a failing fence is not fenced" COMMAND relevo_sim_cluster --forecasts 365)
+add_test(NAME "sim_cluster: a pending promotion does not revive a recovered failure" COMMAND relevo_sim_cluster --forecasts 1342)
 # Each stored scenario once found a bug.
 file(GLOB scenarios CONFIGURE_DEPENDS scenarios/*.txt)
 foreach(scenario IN LISTS scenarios)
