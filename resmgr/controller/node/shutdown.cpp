@@ -24,6 +24,8 @@ constexpr auto withdrawal_time = std::chrono::seconds(3);
 constexpr auto witness_time = std::chrono::seconds(10);
 /// The DC evaluates date rules by its own clock, which may be behind that of this node.
 constexpr auto replan_time = std::chrono::seconds(5);
+/// No operation is pending between two steps of a working transition either, but only for a moment.
+constexpr auto stuck_time = std::chrono::seconds(5);
 
 bool has_node_with(const Replica& replica, Standing wanted) {
   for (const auto& state : replica.cib().section("status").children("node_state"))
@@ -79,7 +81,9 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   // If the DC is idle while a resource is still active here, the stop has failed.
   const bool is_dc_finished = (replica.is_idle() && turn.now >= replan_ends_) || waits_for_quorum(replica);
   // A node that left with its resources after the whole time would be fenced.
-  const bool is_stuck = turn.now > *began_ + replica.option("shutdown-escalation") / 2 && waits_for_fence(replica);
+  if (turn.now <= *began_ + replica.option("shutdown-escalation") / 2 || !waits_for_fence(replica))
+    stuck_at_ = turn.now + stuck_time;
+  const bool is_stuck = turn.now >= stuck_at_;
   const bool dc_stop_failed = is_announced && (is_dc_finished || is_stuck);
   // A sync is short, so the node waits for it. The DC then moves the resources in the correct cluster-wide order.
   const bool is_in_round = connected && node.sync.was_synced() && node.sync.round().is_active();

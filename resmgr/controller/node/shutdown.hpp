@@ -52,8 +52,9 @@ class Shutdown {
   std::optional<Instant> began_;
   std::optional<Instant> drained_at_;
   std::optional<int> undelivered_result_;
-  std::size_t unmanaged_count_ = 0;  ///< at the last step
-  Instant replan_ends_{};            ///< until then, the DC may not have noticed that a resource is managed again
+  std::size_t unmanaged_count_ = 0;    ///< at the last step
+  Instant replan_ends_{};              ///< until then, the DC may not have noticed that a resource is managed again
+  Instant stuck_at_ = Instant::max();  ///< when the node stops waiting for the fence of another node
   bool has_sent_announcement_ = false;
   bool is_finished_ = false;
   Instant peer_stops_until_{};
