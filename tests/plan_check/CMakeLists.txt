@@ -13,8 +13,11 @@ set(corpus ${CMAKE_SOURCE_DIR}/../shared/corpus)
 add_test(NAME plan_check.corpus COMMAND check_plans ${corpus}/scheduler/xml ${corpus}/scheduler-3.0/xml)
 add_test(NAME plan_check.mutations
   COMMAND check_plans ${corpus}/scheduler/xml ${corpus}/scheduler-3.0/xml --mutations 1500)
+add_test(NAME plan_check.unassigned_notification
+  COMMAND check_plans ${corpus}/scheduler/xml ${corpus}/scheduler-3.0/xml --mutations 1 --seed 4778)
 add_test(NAME plan_check.missed_cases
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/missed_cases.sh ${CMAKE_BINARY_DIR}/bin/compat/crm_simulate ${corpus}/..)
 add_test(NAME plan_check.random_clusters
   COMMAND python3 -B ${CMAKE_SOURCE_DIR}/tests/scheduler/crm_simulate/safety.py $<TARGET_FILE:check_plans>)
-set_tests_properties(plan_check.corpus plan_check.mutations plan_check.missed_cases PROPERTIES SKIP_RETURN_CODE 77)
+set_tests_properties(plan_check.corpus plan_check.mutations plan_check.missed_cases plan_check.unassigned_notification
+  PROPERTIES SKIP_RETURN_CODE 77)

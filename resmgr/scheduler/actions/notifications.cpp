@@ -73,6 +73,8 @@ bool NotifyBuilder::is_notified(Task kind, bool before, InstanceIndex i) const {
   const bool was_active = !instance.active.empty();
   const auto reachable = [&](NodeIndex n) { return ctx_.cluster.nodes[n].online && !ctx_.placement.nodes[n].fence; };
   const bool was_reachable = was_active && reachable(ctx_.cluster.histories[instance.active.front()].node);
+  // An instance can stay active without an assigned node. It is then notified where it runs.
+  if (!was_reachable && !ctx_.placement.assignments[i].assigned) return false;
   switch (kind) {
     case Task::demote:
       return was_reachable;
@@ -150,8 +152,9 @@ ActionId NotifyBuilder::add_notify_actions(Task kind, bool before, ActionId mile
     const Instance& instance = ctx_.cluster.instances[i];
     // Until the starts have run, an instance is notified on its current node. Afterwards, on its assigned node.
     const bool on_current_node = kind == Task::demote || kind == Task::stop || (kind == Task::start && before);
-    const NodeIndex node = on_current_node ? ctx_.cluster.histories[instance.active.front()].node
-                                           : *ctx_.placement.assignments[i].assigned;
+    const auto assigned = ctx_.placement.assignments[i].assigned;
+    const NodeIndex node =
+        on_current_node || !assigned ? ctx_.cluster.histories[instance.active.front()].node : *assigned;
     Action notification;
     notification.task = Task::notify;
     notification.resource = i.value;
