@@ -6,6 +6,7 @@
 #include "resmgr/scheduler/actions/actions.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
 #include "resmgr/scheduler/ordering/orphan_order.hpp"
+#include "resmgr/scheduler/ordering/restart_order.hpp"
 #include "resmgr/scheduler/ordering/unfencing_order.hpp"
 
 namespace relevo::scheduler {
@@ -570,6 +571,9 @@ void OrderingBuilder::order_shutdowns() {
 void OrderingBuilder::run() {
   order_by_rules();
   order_after_probes();
+  order_restarts_after_probes(
+      ctx_, graph_, [&](StateIndex state) { return probes_of(state); },
+      [&](StateIndex state) { return actions_of({state, Edge::ends}, {}); });
   order_after_fencing();
   order_before_unfencing(ctx_, graph_);
   order_orphan_stops(ctx_, graph_);

@@ -17,7 +17,7 @@ The cluster: nodes n1 and n2 unless `nodes:` names others, online unless `n1: lo
 capacity, everything else an attribute. `running: a@n1 b@n2*` is what runs, * promoted. `failed: a@n1 monitor_10000 7` is its last
 result. `going: a@n1 promote` is in progress. `changed: a`: it was started with other parameters, `replaced: a`: by another agent.
 `late: a@n1 monitor_11000`: that one began before its last change of role, and goes on. `came: a`: it has come by a live migration, to
-where it has run, and was watched, before. `sent: a@n1 n2`: the first half of that is done.
+where it has run, and was watched, before. `sent: a@n1 n2`: the first half of that is done. `unprobed: a`: it has no history.
 `options:` and `defaults:` are properties and rsc_defaults; fencing is off and quorum ignored unless they say so. `quorum: no`.
 `tickets: T=true`. Resources in short: <dummy>, <stateful>, <fence>, <vm>; what is no attribute of their element becomes a meta-attribute,
 `p.x` a parameter, `u.mem` a utilization. Everything else is as in a CIB.
@@ -109,6 +109,8 @@ class Case:
         failed, going = self.note("failed"), self.note("going")
         rows = ""
         for name in [*self.primitives, *(name for name in running if name not in self.primitives)]:
+            if name in self.note("unprobed"):
+                continue
             promoted = running.get(name)
             if promoted is None:
                 entries = self.entry(name, "monitor", 0, 7, 7, 1)
