@@ -270,6 +270,8 @@ def signs(text, found):
              if any(entry.get("op-status") == "-1" for entry in rsc)}
     if places and all(len(row) == 4 and (row[1].split(":")[0], row[3]) in going for row in places):
         words.add("under-way-there")
+    if any([(entry.get("operation"), entry.get("op-status")) for entry in rsc] == [("stop", "-1")] for rsc in root.iter("lrm_resource")):
+        words.add("only-stop-left")                               # a pending stop is the whole history of a resource on a node
     if places and all(len(row) == 3 and row[1] not in {state.get("uname") for state in root.iter("node_state")} for row in places):
         words.add("never-seen")                                   # only nodes of which the status knows nothing
     running = balance([row[:3] for row in places if len(row) == 4 and row[2] != "Stopped"])
@@ -279,6 +281,10 @@ def signs(text, found):
     if any(asked) and all(any({one[1].split(":")[0].split("-")[0], one[2].split(":")[0].split("-")[0]} <= names for names in families(root))
                           for one in asked if one):
         words.add("looks-first")                                  # ours looks for what is tied to a resource before that one stops
+    started = {rsc.get("id") for rsc in root.iter("lrm_resource") if any(entry.get("operation") == "start" for entry in rsc)}
+    omitted = [re.fullmatch(r"- \S+ stop .* waits for (\S+) probe .*", row) for row in found.get("order", [])]
+    if len(names) > 2 and omitted and all(one and one[1] in started for one in omitted):
+        words.add("probe-of-running")                             # in a chain, theirs waits for the probe of a running resource
     scores = defaultdict(dict)                                    # what agents would like: {attribute: {node: score}}
     for state in root.iter("node_state"):
         for pair in state.iter("nvpair"):
