@@ -40,7 +40,10 @@ bool waits_for_quorum(const Replica& replica) {
 
 /// A DC that repeats a failing fence does not become idle either, and a stop can be ordered after that fence.
 bool waits_for_fence(const Replica& replica) {
-  return replica.is_fencing_enabled() && !replica.has_pending() && has_node_with(replica, Standing::lost);
+  return replica.is_fencing_enabled() && has_node_with(replica, Standing::lost) &&
+         std::ranges::none_of(replica.seniority(), [&](const auto& member) {
+           return has_pending(replica.cib(), replica.uuid_of(member.node));
+         });
 }
 
 /// A resource whose monitor has found it stopped is no longer active here, but the DC still expects its stop.
@@ -83,7 +86,7 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   // A node that left with its resources after the whole time would be fenced.
   if (turn.now <= *began_ + replica.option("shutdown-escalation") / 2 || !waits_for_fence(replica))
     stuck_at_ = turn.now + stuck_time;
-  const bool is_stuck = turn.now >= stuck_at_;
+  const bool is_stuck = turn.now >= stuck_at_ && !replica.fences().has_pending();
   const bool dc_stop_failed = is_announced && (is_dc_finished || is_stuck);
   // A sync is short, so the node waits for it. The DC then moves the resources in the correct cluster-wide order.
   const bool is_in_round = connected && node.sync.was_synced() && node.sync.round().is_active();

@@ -271,6 +271,18 @@ TEST_CASE("a node does not shut down before the fence device that it has called 
   CHECK(cluster.count("reboot") == 1);
 }
 
+TEST_CASE("a stopping node stops its resources in the short pause between two slow fence attempts") {
+  TestCluster cluster(3, {{"shutdown-escalation", "60s"}}, {}, R"(<rsc_order id="o" first="S2" then="S3"/>)");
+  dispatch_fence_of_n3(cluster);
+  cluster.input(2, ShutdownRequested{});
+  cluster.pass(40s);
+  REQUIRE(cluster.nodes[2].running.contains("S2"));
+  for (const auto end = cluster.now + 4s; cluster.now < end; cluster.pass(100ms))
+    if (!cluster.fence_calls.empty()) cluster.answer_fence(false);
+  cluster.pass(10s);
+  CHECK_FALSE(cluster.nodes[2].running.contains("S2"));
+}
+
 TEST_CASE("an attribute that was set for a stopped node survives, even if that node first runs alone") {
   TestCluster cluster(3, {{"stonith-enabled", "false"}});
   cluster.power_off(3);
