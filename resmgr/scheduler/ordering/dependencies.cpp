@@ -571,9 +571,6 @@ void OrderingBuilder::order_shutdowns() {
 void OrderingBuilder::run() {
   order_by_rules();
   order_after_probes();
-  order_restarts_after_probes(
-      ctx_, graph_, [&](StateIndex state) { return probes_of(state); },
-      [&](StateIndex state) { return actions_of({state, Edge::ends}, {}); });
   order_after_fencing();
   order_before_unfencing(ctx_, graph_);
   order_orphan_stops(ctx_, graph_);
@@ -584,6 +581,9 @@ void OrderingBuilder::run() {
   order_anti_colocations();
   order_connections();
   order_shutdowns();
+  order_restarts_after_probes(
+      ctx_, graph_, [&](StateIndex state) { return probes_of(state); },
+      [&](StateIndex state) { return actions_of({state, Edge::ends}, {}); });
 }
 
 }  // namespace

@@ -1,5 +1,10 @@
-// Follows the rules that force a restart. One milestone for each state on the way keeps the dependencies linear.
+// Finds the actions that a probe can make unnecessary, and those that must not wait.
 #include "resmgr/scheduler/ordering/restart_order.hpp"
+
+#include <algorithm>
+
+#include "resmgr/scheduler/input/unfencing.hpp"
+#include "resmgr/scheduler/placement/resource_queries.hpp"
 
 namespace relevo::scheduler {
 namespace {
@@ -42,10 +47,82 @@ bool waits_for_probes_of(const SchedulingContext& ctx, InstanceIndex instance) {
   return ctx.options.holds || ctx.cluster.resources[top].kind != ResourceKind::bundle;
 }
 
-}  // namespace
+/// Returns true if more instances of the primitive are active or promoted than its clone allows.
+bool exceeds_clone_limits(const SchedulingContext& ctx, ResourceIndex primitive) {
+  const auto clone = enclosing_clone(ctx.cluster, primitive);
+  if (!clone) return false;
+  std::size_t active = 0;
+  std::size_t promoted = 0;
+  for (const InstanceIndex i : ctx.cluster.resources[primitive].instances) {
+    active += ctx.cluster.instances[i].active.size();
+    if (ctx.placement.assignments[i].current_role == Role::promoted) ++promoted;
+  }
+  const CloneOptions& limits = ctx.cluster.resources[*clone].clone;
+  return active > limits.max || promoted > limits.promoted_max;
+}
 
-void order_restarts_after_probes(const SchedulingContext& ctx, ActionGraph& graph, const ActionsOfState& probes_of,
-                                 const ActionsOfState& ends_of) {
+/// Returns true if the instance has to stop or be demoted, whatever the probes of other resources find.
+bool must_end_at_once(const SchedulingContext& ctx, InstanceIndex i) {
+  const ClusterState& cluster = ctx.cluster;
+  const Instance& instance = cluster.instances[i];
+  const InstanceDiff& diff = ctx.diffs[i];
+  const auto is_missing = [&](const TicketConstraint& constraint) {
+    const Ticket& ticket = cluster.tickets[constraint.ticket];
+    return (!ticket.granted || ticket.standby) &&
+           top_of(cluster, constraint.resource) == top_of(cluster, instance.resource);
+  };
+  return diff.because.why == Why::storage_lost || diff.because.why == Why::guest_unclean ||
+         instance.active.size() > 1 || exceeds_clone_limits(ctx, instance.resource) ||
+         std::ranges::any_of(instance.active, [&](HistoryIndex h) { return cluster.histories[h].failed(); }) ||
+         lacks_quorum(cluster, cluster.resources[instance.resource].options) ||
+         std::ranges::any_of(cluster.ticket_constraints, is_missing);
+}
+
+bool has_end(const InstanceActions& actions) { return !actions.stops.empty() || !actions.demotes.empty(); }
+
+/// Adds the waits, except to the urgent actions and to everything that those wait for.
+class Delays {
+ public:
+  Delays(const SchedulingContext& ctx, ActionGraph& graph)
+      : graph_(graph), prerequisites_(graph.actions.size()), is_urgent_(graph.actions.size(), false) {
+    for (const Dependency& one : graph.dependencies) prerequisites_[one.then].push_back(one.first);
+    for (const NodeIndex n : ctx.cluster.nodes.indexes())
+      mark_urgent({graph.fences[n], graph.unfences[n], graph.shutdowns[n]});
+    for (const InstanceIndex i : ctx.cluster.instances.indexes()) {
+      if (!has_end(graph.instances[i]) || !must_end_at_once(ctx, i)) continue;
+      mark_urgent(graph.instances[i].demotes);
+      mark_urgent(graph.instances[i].stops);
+    }
+  }
+
+  [[nodiscard]] bool has_prerequisites(ActionId id) const { return !prerequisites_[id].empty(); }
+
+  void add(ActionId probed, const std::vector<ActionId>& actions) {
+    for (const ActionId id : actions)
+      if (id != no_entry && !is_urgent_[id] && graph_.actions[id].task != Task::fence)
+        graph_.add_dependency(probed, id, Strength::soft);
+  }
+
+ private:
+  void mark_urgent(std::vector<ActionId> todo) {
+    while (!todo.empty()) {
+      const ActionId id = todo.back();
+      todo.pop_back();
+      if (id == no_entry || is_urgent_[id]) continue;
+      is_urgent_[id] = true;
+      todo.insert(todo.end(), prerequisites_[id].begin(), prerequisites_[id].end());
+    }
+  }
+
+  ActionGraph& graph_;
+  std::vector<std::vector<ActionId>> prerequisites_;
+  std::vector<bool> is_urgent_;
+};
+
+/// The start of an unprobed resource restarts its dependents, and theirs.
+/// One milestone for each state on the way keeps the number of dependencies linear.
+void delay_dependents(const SchedulingContext& ctx, ActionGraph& graph, Delays& delays, const ActionsOfState& probes_of,
+                      const ActionsOfState& ends_of) {
   States unknown;
   States restarting;
   for (const StateIndex index : ctx.rules.states.indexes()) {
@@ -69,9 +146,40 @@ void order_restarts_after_probes(const SchedulingContext& ctx, ActionGraph& grap
   for (const StateIndex state : probed.indexes())
     for (const StateIndex dependent : restarts.dependents[state])
       graph.add_dependency(probed[state], probed[dependent], Strength::soft);
-  for (const StateIndex state : restarting)
-    for (const ActionId end : ends_of(state))
-      if (graph.actions[end].task != Task::fence) graph.add_dependency(probed[state], end, Strength::soft);
+  for (const StateIndex state : restarting) delays.add(probed[state], ends_of(state));
+}
+
+/// A cleanup also erases the stickiness and the role of a resource, which can change the placement of any other one.
+void delay_all_after_cleanup(const SchedulingContext& ctx, ActionGraph& graph, Delays& delays) {
+  ActionId probed = no_entry;
+  for (const InstanceIndex i : ctx.cluster.instances.indexes())
+    for (const ActionId probe : graph.instances[i].probes) {
+      const Node& node = ctx.cluster.nodes[NodeIndex(graph.actions[probe].node)];
+      // Only a probe that begins at once has a limited duration.
+      if (node.kind != NodeKind::cluster || delays.has_prerequisites(probe)) continue;
+      if (!has_erased_history(node, ctx.cluster.instances[i])) continue;
+      if (probed == no_entry) probed = graph.add(Action{});
+      graph.add_dependency(probe, probed, Strength::soft);
+    }
+  if (probed == no_entry) return;
+  for (const InstanceActions& actions : graph.instances) {
+    delays.add(probed, actions.demotes);
+    delays.add(probed, actions.stops);
+    delays.add(probed, {actions.migrate_to});
+  }
+  for (const NotifyPhases& phases : graph.notify_phases)
+    delays.add(probed, {phases.demote.pre_begin, phases.stop.pre_begin});
+}
+
+}  // namespace
+
+void order_restarts_after_probes(const SchedulingContext& ctx, ActionGraph& graph, const ActionsOfState& probes_of,
+                                 const ActionsOfState& ends_of) {
+  const auto has_probe = [](const InstanceActions& one) { return !one.probes.empty(); };
+  if (std::ranges::none_of(graph.instances, has_probe) || std::ranges::none_of(graph.instances, has_end)) return;
+  Delays delays(ctx, graph);
+  delay_dependents(ctx, graph, delays, probes_of, ends_of);
+  delay_all_after_cleanup(ctx, graph, delays);
 }
 
 }  // namespace relevo::scheduler

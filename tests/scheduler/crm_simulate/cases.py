@@ -18,12 +18,13 @@ capacity, everything else an attribute. `running: a@n1 b@n2*` is what runs, * pr
 result. `going: a@n1 promote` is in progress. `changed: a`: it was started with other parameters, `replaced: a`: by another agent.
 `late: a@n1 monitor_11000`: that one began before its last change of role, and goes on. `came: a`: it has come by a live migration, to
 where it has run, and was watched, before. `sent: a@n1 n2`: the first half of that is done. `unprobed: a`: it has no history.
+`cleaned: a@n1`: a cleanup has just erased its history there.
 `options:` and `defaults:` are properties and rsc_defaults; fencing is off and quorum ignored unless they say so. `quorum: no`.
 `tickets: T=true`. Resources in short: <dummy>, <stateful>, <fence>, <vm>; what is no attribute of their element becomes a meta-attribute,
 `p.x` a parameter, `u.mem` a utilization. Everything else is as in a CIB.
 
 Expected: where things are afterwards (`Stopped` when nowhere), and all actions with the orders that matter, or `nothing`. Probes, monitors,
-notices and clean-up count only in cases that name them.
+notices and clean-up count only in cases that name them. `A !< B` means that B does not wait for A.
 """
 import os
 import re
@@ -109,7 +110,7 @@ class Case:
         failed, going = self.note("failed"), self.note("going")
         rows = ""
         for name in [*self.primitives, *(name for name in running if name not in self.primitives)]:
-            if name in self.note("unprobed"):
+            if name in self.note("unprobed") or f"{name}@{node}" in self.note("cleaned"):
                 continue
             promoted = running.get(name)
             if promoted is None:
@@ -147,6 +148,8 @@ class Case:
             if (failed := self.note("failed")) and failed[0].endswith("@" + node):
                 key = f"{failed[0].split('@')[0]}#{failed[1]}"
                 transient = {f"fail-count-{key}": failed[3] if len(failed) > 3 else "1", f"last-failure-{key}": NOW - 60} | transient
+            if cleaned := [one.split("@")[0] for one in self.note("cleaned") if one.endswith("@" + node)]:
+                transient["#erased-history"] = " ".join(cleaned)
             capacity = dict(word.split(":") for word in words if ":" in word)
             parts["nodes"] += element("node", pairs("instance_attributes", f"node-{node}", permanent) + pairs("utilization", f"node-{node}", capacity),
                                       id=node[1:], uname=node, type="remote" if "remote" in words else None)
@@ -189,6 +192,12 @@ class Case:
                     have = sorted(row[2] for row in places if row[0] == words[0] and (words[1] in (row[1], "Stopped")) and len(row) == 3)
                     if have != sorted(words[2:]):
                         yield f"{words[0]} is {words[1]} on {' '.join(have) or 'no node'}, not on {' '.join(words[2:]) or 'any'}"
+                continue
+            if " !< " in line:
+                first, then = line.split(" !< ")
+                wanted.update((first, then))
+                if first in order.get(then, ()):
+                    yield f"`{then}` waits for `{first}`"
                 continue
             chain = [[one.strip() for one in step.split(",")] for step in line.split(" < ")]
             wanted.update(one for step in chain for one in step)
