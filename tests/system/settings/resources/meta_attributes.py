@@ -50,6 +50,22 @@ def stickiness_outweighs_a_lower_preference(cluster: Cluster) -> None:
     expect_equal(cluster.active("web"), [N2], "the resource moves with a lower stickiness")
 
 
+@checks("meta", "resource-stickiness")
+def a_refresh_disturbs_no_other_resource(cluster: Cluster) -> None:
+    names = ("fs", "db", "app", "ip")
+    cluster.apply(*(command for name in names for command in cluster.resource(name, f"meta resource-stickiness=100 {MONITOR}", N2)),
+                  "constraint order fs then db", "constraint order db then app", "constraint colocation add ip with app")
+    # Only the stickiness of both resources outweighs this preference.
+    expect_equal(cluster.apply(f"constraint location app prefers {N1}=350"), [], "the resources stay")
+    for name in names:
+        cluster.control(f"{name}.monitor.delay", 0.5)
+        since = time.time()
+        cluster.run(f"pcs resource refresh {name}")
+        cluster.wait_call(name, "probe", since, N2)
+        cluster.settle()
+        expect_equal(cluster.steps(since), [], f"nothing stops after the refresh of {name}")
+
+
 @checks("meta", "priority")
 def the_resource_with_the_higher_priority_runs(cluster: Cluster) -> None:
     cluster.apply("property set placement-strategy=utilization", f"node utilization {N1} cpu=1",
