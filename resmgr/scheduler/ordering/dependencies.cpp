@@ -5,6 +5,7 @@
 
 #include "resmgr/scheduler/actions/actions.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
+#include "resmgr/scheduler/input/unfencing.hpp"
 #include "resmgr/scheduler/ordering/orphan_order.hpp"
 #include "resmgr/scheduler/ordering/restart_order.hpp"
 #include "resmgr/scheduler/ordering/unfencing_order.hpp"
@@ -485,6 +486,11 @@ void OrderingBuilder::collect_role(InstanceIndex i, Role role, bool arrives, Ids
   const InstanceActions& actions = graph_.instances[i];
   const auto add = [&](const Ids& ids) { to.insert(to.end(), ids.begin(), ids.end()); };
   const Ids start{actions.start}, promote{actions.promote};
+  // After a cleanup, only the probe shows that the instance is not in that role.
+  for (const ActionId probe : actions.probes)
+    if (!arrives &&
+        has_erased_history(ctx_.cluster.nodes[NodeIndex(graph_.actions[probe].node)], ctx_.cluster.instances[i]))
+      to.push_back(probe);
   if (role == Role::promoted) return add(arrives ? promote : demotion_actions(i));
   add(arrives ? start : actions.stops);
   if (arrives) add({actions.migrate_to});

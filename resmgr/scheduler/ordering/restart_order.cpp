@@ -61,21 +61,25 @@ bool exceeds_clone_limits(const SchedulingContext& ctx, ResourceIndex primitive)
   return active > limits.max || promoted > limits.promoted_max;
 }
 
-/// Returns true if the instance has to stop or be demoted, whatever the probes of other resources find.
-bool must_end_at_once(const SchedulingContext& ctx, InstanceIndex i) {
+/// Returns true if the instance stops or is demoted because it lacks quorum or a ticket.
+bool loses_permission(const SchedulingContext& ctx, InstanceIndex i) {
   const ClusterState& cluster = ctx.cluster;
-  const Instance& instance = cluster.instances[i];
-  const InstanceDiff& diff = ctx.diffs[i];
-  const auto is_missing = [&](const TicketConstraint& constraint) {
+  const ResourceIndex resource = cluster.instances[i].resource;
+  const Assignment& assignment = ctx.placement.assignments[i];
+  const bool loses_role = assignment.current_role == Role::promoted && assignment.assigned_role != Role::promoted;
+  if (assignment.assigned && !loses_role) return false;
+  if (lacks_quorum(cluster, cluster.resources[resource].options) && cluster.options.no_quorum != QuorumPolicy::freeze)
+    return true;
+  return std::ranges::any_of(cluster.ticket_constraints, [&](const TicketConstraint& constraint) {
     const Ticket& ticket = cluster.tickets[constraint.ticket];
-    return (!ticket.granted || ticket.standby) &&
-           top_of(cluster, constraint.resource) == top_of(cluster, instance.resource);
-  };
-  return diff.because.why == Why::storage_lost || diff.because.why == Why::guest_unclean ||
-         instance.active.size() > 1 || exceeds_clone_limits(ctx, instance.resource) ||
-         std::ranges::any_of(instance.active, [&](HistoryIndex h) { return cluster.histories[h].failed(); }) ||
-         lacks_quorum(cluster, cluster.resources[instance.resource].options) ||
-         std::ranges::any_of(cluster.ticket_constraints, is_missing);
+    return (!ticket.granted || ticket.standby) && top_of(cluster, constraint.resource) == top_of(cluster, resource);
+  });
+}
+
+/// Returns true if a second copy of the instance is active, or may become active without this partition's consent.
+bool must_end_at_once(const SchedulingContext& ctx, InstanceIndex i) {
+  const Instance& instance = ctx.cluster.instances[i];
+  return instance.active.size() > 1 || exceeds_clone_limits(ctx, instance.resource) || loses_permission(ctx, i);
 }
 
 bool has_end(const InstanceActions& actions) { return !actions.stops.empty() || !actions.demotes.empty(); }
@@ -86,8 +90,7 @@ class Delays {
   Delays(const SchedulingContext& ctx, ActionGraph& graph)
       : graph_(graph), prerequisites_(graph.actions.size()), is_urgent_(graph.actions.size(), false) {
     for (const Dependency& one : graph.dependencies) prerequisites_[one.then].push_back(one.first);
-    for (const NodeIndex n : ctx.cluster.nodes.indexes())
-      mark_urgent({graph.fences[n], graph.unfences[n], graph.shutdowns[n]});
+    for (const NodeIndex n : ctx.cluster.nodes.indexes()) mark_urgent({graph.fences[n], graph.unfences[n]});
     for (const InstanceIndex i : ctx.cluster.instances.indexes()) {
       if (!has_end(graph.instances[i]) || !must_end_at_once(ctx, i)) continue;
       mark_urgent(graph.instances[i].demotes);
@@ -95,7 +98,8 @@ class Delays {
     }
   }
 
-  [[nodiscard]] bool has_prerequisites(ActionId id) const { return !prerequisites_[id].empty(); }
+  /// Only a probe that begins at once has a limited duration, so nothing waits for the others.
+  [[nodiscard]] bool begins_at_once(ActionId probe) const { return prerequisites_[probe].empty(); }
 
   void add(ActionId probed, const std::vector<ActionId>& actions) {
     for (const ActionId id : actions)
@@ -142,11 +146,24 @@ void delay_dependents(const SchedulingContext& ctx, ActionGraph& graph, Delays& 
     if (follows_probe[state.value] && causes_restart[state.value]) probed[state] = graph.add(Action{});
 
   for (const StateIndex state : unknown)
-    for (const ActionId probe : probes_of(state)) graph.add_dependency(probe, probed[state], Strength::soft);
+    for (const ActionId probe : probes_of(state))
+      if (delays.begins_at_once(probe)) graph.add_dependency(probe, probed[state], Strength::soft);
   for (const StateIndex state : probed.indexes())
     for (const StateIndex dependent : restarts.dependents[state])
       graph.add_dependency(probed[state], probed[dependent], Strength::soft);
   for (const StateIndex state : restarting) delays.add(probed[state], ends_of(state));
+}
+
+/// Returns true if the plan responds to a fault or a shutdown. Such a plan must not wait for unrelated probes.
+bool is_recovery(const SchedulingContext& ctx, const ActionGraph& graph) {
+  for (const NodeIndex n : ctx.cluster.nodes.indexes())
+    if (graph.fences[n] != no_entry || graph.shutdowns[n] != no_entry) return true;
+  const auto has_failed = [&](HistoryIndex h) { return ctx.cluster.histories[h].failed(); };
+  for (const InstanceIndex i : ctx.cluster.instances.indexes())
+    if (has_end(graph.instances[i]) &&
+        (must_end_at_once(ctx, i) || std::ranges::any_of(ctx.cluster.instances[i].active, has_failed)))
+      return true;
+  return false;
 }
 
 /// A cleanup also erases the stickiness and the role of a resource, which can change the placement of any other one.
@@ -155,8 +172,7 @@ void delay_all_after_cleanup(const SchedulingContext& ctx, ActionGraph& graph, D
   for (const InstanceIndex i : ctx.cluster.instances.indexes())
     for (const ActionId probe : graph.instances[i].probes) {
       const Node& node = ctx.cluster.nodes[NodeIndex(graph.actions[probe].node)];
-      // Only a probe that begins at once has a limited duration.
-      if (node.kind != NodeKind::cluster || delays.has_prerequisites(probe)) continue;
+      if (node.kind != NodeKind::cluster || !delays.begins_at_once(probe)) continue;
       if (!has_erased_history(node, ctx.cluster.instances[i])) continue;
       if (probed == no_entry) probed = graph.add(Action{});
       graph.add_dependency(probe, probed, Strength::soft);
@@ -179,7 +195,7 @@ void order_restarts_after_probes(const SchedulingContext& ctx, ActionGraph& grap
   if (std::ranges::none_of(graph.instances, has_probe) || std::ranges::none_of(graph.instances, has_end)) return;
   Delays delays(ctx, graph);
   delay_dependents(ctx, graph, delays, probes_of, ends_of);
-  delay_all_after_cleanup(ctx, graph, delays);
+  if (!is_recovery(ctx, graph)) delay_all_after_cleanup(ctx, graph, delays);
 }
 
 }  // namespace relevo::scheduler
