@@ -52,7 +52,8 @@ Result<std::string> selection_text(const PendingCib& pending, const Words& words
   const auto objects = select_objects(copy, pending.committed(), filters);
   if (!objects) return pass(objects.error());
   obscure_values(copy, obscured);
-  if (!starts_with_xml(words)) return statements_text(copy, *objects, {.sorted = is_enabled("sort_elements")});
+  if (!starts_with_xml(words))
+    return statements_text(copy, *objects, {.sorted = is_enabled("sort_elements"), .find_provider = find_provider});
   return filters.empty() ? xml::print(copy.root()) : objects_xml(copy, *objects);
 }
 
@@ -88,9 +89,9 @@ Status rewrite_objects(PendingCib& pending, const Words& words, const std::optio
   const bool is_xml = starts_with_xml(words);
   const auto objects = select_objects(pending.document(), pending.committed(), words_from(words, is_xml ? 1 : 0));
   if (!objects) return pass(objects.error());
-  const auto text =
-      is_xml ? objects_xml(pending.document(), *objects)
-             : statements_text(pending.document(), *objects, {filter.has_value(), is_enabled("sort_elements")});
+  const auto text = is_xml ? objects_xml(pending.document(), *objects)
+                           : statements_text(pending.document(), *objects,
+                                             {filter.has_value(), is_enabled("sort_elements"), find_provider});
   const auto apply = [&](const std::string& changed) {
     return load_text(pending, changed, is_xml, LoadMethod::edit, *objects);
   };

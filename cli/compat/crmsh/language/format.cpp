@@ -23,9 +23,10 @@ std::string with_qualifier(const std::string& name, const std::string& qualifier
   return qualifier.empty() ? name : name + ":" + qualifier;
 }
 
-std::string agent_word(Element resource) {
+std::string agent_word(Element resource, bool needs_provider) {
   if (resource.attribute("template")) return "@" + attr(resource, "template");
-  if (model::agent_class(attr(resource, "class")).has_provider && attr(resource, "provider") == "heartbeat")
+  if (!needs_provider && model::agent_class(attr(resource, "class")).has_provider &&
+      attr(resource, "provider") == "heartbeat")
     return attr(resource, "type");
   return quote(with_qualifier(attr(resource, "class"), attr(resource, "provider")) + ":" + attr(resource, "type"));
 }
@@ -38,7 +39,8 @@ std::string fencing_target_word(Element level) {
 
 class StatementWriter {
  public:
-  explicit StatementWriter(const IdSet& needed_ids) : needed_ids_(needed_ids) {}
+  StatementWriter(const IdSet& needed_ids, bool needs_provider)
+      : needed_ids_(needed_ids), needs_provider_(needs_provider) {}
 
   Words write(Element object) {
     line(type_of(object)->keyword);
@@ -64,7 +66,7 @@ class StatementWriter {
     if (has_tag(object, {"bundle"})) return bundle(object);
     if (has_tag(object, {"alert"})) return alert(object);
     if (has_tag(object, {"acl_role"})) return role(object);
-    if (has_tag(object, {"primitive", "template"})) word(agent_word(object));
+    if (has_tag(object, {"primitive", "template"})) word(agent_word(object, needs_provider_));
     for (const auto child : children_of(object))
       if (is_reference(child) || type_of(child) != nullptr) word(name_of(child));
     description(object);
@@ -285,11 +287,14 @@ class StatementWriter {
   }
 
   const IdSet& needed_ids_;
+  bool needs_provider_;
   Words lines_;
 };
 
 }  // namespace
 
-Words format_object(Element object, const IdSet& needed_ids) { return StatementWriter(needed_ids).write(object); }
+Words format_object(Element object, const IdSet& needed_ids, bool needs_provider) {
+  return StatementWriter(needed_ids, needs_provider).write(object);
+}
 
 }  // namespace relevo::cli::crmsh

@@ -110,14 +110,19 @@ Result<Elements> select_objects(const cib::Document& document, const cib::Docume
   return objects;
 }
 
-std::string statements_text(const cib::Document& document, Elements objects, TextStyle style) {
+std::string statements_text(const cib::Document& document, Elements objects, const TextStyle& style) {
   if (style.sorted)
     std::stable_sort(objects.begin(), objects.end(), [](Element a, Element b) { return type_of(a) < type_of(b); });
   const auto needed_ids = referenced_ids(document);
   ElementSet as_xml;
   Words statements;
+  std::map<std::string, bool> needs_provider;  // by agent type, because each search reads directories
   for (const auto object : objects) {
-    statements.push_back(join(format_object(object, needed_ids), style.one_line ? " " : " \\\n\t"));
+    const auto type = attr(object, "type");
+    if (style.find_provider && !needs_provider.contains(type))
+      needs_provider[type] = style.find_provider(type) != "heartbeat";
+    statements.push_back(
+        join(format_object(object, needed_ids, needs_provider[type]), style.one_line ? " " : " \\\n\t"));
     if (reads_back(statements.back(), object, needed_ids)) continue;
     statements.back() = xml_statement(object);
     as_xml.insert(object);

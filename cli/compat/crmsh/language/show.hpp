@@ -1,6 +1,7 @@
 // Selects objects and writes them as statements or XML, for `configure show`, `save`, `edit` and `filter`.
 #pragma once
 
+#include <functional>
 #include <string>
 
 #include "cli/compat/crmsh/language/objects.hpp"
@@ -16,10 +17,12 @@ Result<Elements> select_objects(const cib::Document& document, const cib::Docume
 struct TextStyle {
   bool one_line = false;  ///< write no continuation lines
   bool sorted = true;     ///< sort the objects by type
+  /// See ParseContext. An agent gets its full name if its type alone would select another provider.
+  std::function<std::string(const std::string& type)> find_provider{};
 };
 
 /// Returns a statement for each object. Loading the text gives objects with the same meaning.
-[[nodiscard]] std::string statements_text(const cib::Document& document, Elements objects, TextStyle style = {});
+[[nodiscard]] std::string statements_text(const cib::Document& document, Elements objects, const TextStyle& style = {});
 
 /// Returns a CIB that contains only these objects.
 [[nodiscard]] std::string objects_xml(const cib::Document& document, const Elements& objects);

@@ -204,3 +204,10 @@ xml <op_defaults><meta_attributes id="o"><nvpair id="o1" name="a" value="&#10;"/
   CHECK(text_of(read(text, read("primitive a Dummy"))) == text);
   CHECK(is_refused("xml <meta_attributes id=\"x\"/>", msg::crm::xml_section_unknown));
 }
+
+TEST_CASE("an agent is shown with its provider if its type alone would select another one") {
+  const auto document = read("primitive disk ocf:heartbeat:drbd\nprimitive web ocf:heartbeat:nginx\n");
+  const auto find_provider = [](const std::string& type) { return type == "drbd" ? "linbit" : "heartbeat"; };
+  CHECK(crmsh::statements_text(document, crmsh::objects_of(document), {.find_provider = find_provider}) ==
+        "primitive disk ocf:heartbeat:drbd\nprimitive web nginx\n");
+}
