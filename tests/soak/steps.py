@@ -11,6 +11,7 @@ SYSTEM = "python3 tests/system"
 CORPUS = "../shared/corpus"
 GUEST_TOOLS = ("qemu-system-x86_64", "/usr/lib/qemu/virtiofsd", "busybox", "cpio", "depmod")
 FUZZ_TARGETS = sorted(path.name for path in (SOURCE / "tests/fuzz/corpus").iterdir())
+FUZZERS = " ".join(f"fuzz_{target}" for target in FUZZ_TARGETS)
 SHARES = ("nfs", "smb")
 WATCHDOG_CHECKS = ("stalled_feed", "arbiter", "one_disk", "three_disks")
 WITNESS_CASES = ("watchdog", "unfenced", "disturbances", "stale_node", "store_process", "no_late_claim", "standby", "stop_all", "faulty_store", "lost_claim")
@@ -154,6 +155,6 @@ SHORT_STEPS = [
     *unchanged("services.pgsql", "services.web", "clients.live_commands", "live_differential", "upgrade.every_order"),
     *unchanged("guest.packages", "guest.softdog"),
     Step("dist.amd64", "make dist ARCHITECTURES=amd64", IDLE_TIME),
-    Step("fuzz.short", "sh -ec 'cmake --preset fuzz; ninja -C build/fuzz; tests/fuzz/run_all.sh build/fuzz 5'", needs=("clang++-19",)),
+    Step("fuzz.short", f"sh -ec 'cmake --preset fuzz; ninja -C build/fuzz {FUZZERS}; tests/fuzz/run_all.sh build/fuzz 5'", needs=("clang++-19",)),
 ]
 SETS = {"full": STEPS, "short": SHORT_STEPS}
