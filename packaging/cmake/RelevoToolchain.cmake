@@ -39,6 +39,8 @@ if(RELEVO_SANITIZE)
   # Line numbers are enough for a report, and full debug information slows the build down.
   add_compile_options(-g1 -fsanitize=${RELEVO_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)
   add_link_options(-fsanitize=${RELEVO_SANITIZE})
+endif()
+if(RELEVO_FUZZ)
   # No sanitizer notices the use of an empty std::optional, or an index between the size and the capacity of a vector.
   add_compile_definitions(_GLIBCXX_ASSERTIONS)
 endif()
