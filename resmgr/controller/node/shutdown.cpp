@@ -47,10 +47,32 @@ bool waits_for_fence(const Replica& replica) {
 }
 
 /// A resource whose monitor has found it stopped is no longer active here, but the DC still expects its stop.
+/// That also applies after the DC has cleared the failure, because the history then shows a running resource.
+bool awaits_recovery(op_history::ResourceEntries resource, const NodeView& node) {
+  return op_history::has_failed_last(resource) ||
+         (op_history::certainly_active(resource) && !node.local.is_active(std::string(resource.id())));
+}
+
 bool has_unresolved_failure(const NodeView& node) {
   for (const auto resource : node.replica.history().node(node.uuid()).resources())
-    if (op_history::has_failed_last(resource)) return true;
+    if (awaits_recovery(resource, node)) return true;
   return false;
+}
+
+/// Makes the local stop include the failed resources. Without their stop, the node would be fenced after it has left.
+void assume_failed_resources_active(const NodeView& node, LocalHistory& history, WallTime now) {
+  if (node.in_safe_mode || !has_unresolved_failure(node)) return;
+  const auto management = read_management(node.local_view(now));
+  for (const auto resource : node.replica.history().node(node.uuid()).resources()) {
+    const std::string name(resource.id());
+    if (!awaits_recovery(resource, node) || history.is_active(name) || !management.is_managed(name)) continue;
+    const auto* last = history.last_operation(name);
+    // The result of a stop may not have reached the replica yet.
+    if (last == nullptr || last->task == "stop") continue;
+    auto start = *last;
+    start.task = "start";  // a stopped resource needs no demotion
+    history.assume_active(start);
+  }
 }
 
 /// Returns whether the other node of a cluster with a witness is shutting down too, and is running an operation.
@@ -76,7 +98,6 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   const bool is_announced = can_hand_over && replica.is_shutting_down(node.id());
   if (can_hand_over && !is_announced && !std::exchange(has_sent_announcement_, true))
     node.send(NodeShutdown{node.id(), turn.wall}, turn);
-  const bool has_resources = node.has_to_stop();
   // A date rule ends a maintenance window without any message, so the cluster still counts as idle. A local stop would
   // run beside the DC's next plan, and every operation would run twice.
   if (node.unmanaged.size() < std::exchange(unmanaged_count_, node.unmanaged.size()))
@@ -86,8 +107,11 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   // A node that left with its resources after the whole time would be fenced.
   if (turn.now <= *began_ + replica.option("shutdown-escalation") / 2 || !waits_for_fence(replica))
     stuck_at_ = turn.now + stuck_time;
-  const bool is_stuck = turn.now >= stuck_at_ && !replica.fences().has_pending();
+  // A fence that is in progress may yet succeed, unless it is suspended for lack of quorum.
+  const bool is_stuck = turn.now >= stuck_at_ && !(replica.may_fence() && replica.fences().has_pending());
   const bool dc_stop_failed = is_announced && (is_dc_finished || is_stuck);
+  if (dc_stop_failed) assume_failed_resources_active(node, history, turn.wall);
+  const bool has_resources = node.has_to_stop();
   // A sync is short, so the node waits for it. The DC then moves the resources in the correct cluster-wide order.
   const bool is_in_round = connected && node.sync.was_synced() && node.sync.round().is_active();
   const bool is_syncing = is_in_round && replica.quorum().quorate;
@@ -96,8 +120,10 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
                     conditions.is_cut_off, node, history, turn);
   // The node leaves only after its results have been ordered. Otherwise its history would still show them as pending.
   // It also waits for the recovery of a failed operation, because the history shows that resource as active until then.
+  // A node that is stuck has stopped its failed resources itself, so only unmanaged ones can remain.
   const bool is_recovered =
-      is_dc_finished || (history.unsettled().empty() && !has_resources && !has_unresolved_failure(node));
+      is_dc_finished ||
+      (!has_resources && (is_stuck || (history.unsettled().empty() && !has_unresolved_failure(node))));
   const bool recorded = !is_announced || (is_recovered && !has_pending(replica.cib(), node.uuid()));
   // The node also waits for a fence device that it has called. Its successor would not know what the device has done,
   // and would call it again.

@@ -20,6 +20,38 @@ void dispatch_fence_of_n3(TestCluster& cluster) {
   REQUIRE(cluster.fence_calls.size() == 1);
 }
 
+void fail_fences_for(TestCluster& cluster, Duration time) {
+  for (const auto end = cluster.now + time; cluster.now < end; cluster.pass(100ms))
+    if (!cluster.fence_calls.empty()) cluster.answer_fence(false);
+}
+
+/// Gives S2 a monitor and a meta attribute, and returns the result with which that monitor reports a crash.
+executor::OperationResult monitor_s2(TestCluster& cluster, const std::string& name, const std::string& value) {
+  executor::OperationResult crash;
+  cluster.adjust_result = [&crash](std::uint32_t, const executor::OperationResult& result) { crash = result; };
+  cib::Change change;
+  change.operations.push_back({cib::Verb::modify, "resources",
+                               fmt::format(R"(<primitive id="S2">
+    <operations><op id="op" name="monitor" interval="10s"/></operations>
+    <meta_attributes id="m"><nvpair id="m1" name="{}" value="{}"/></meta_attributes></primitive>)",
+                                           name, value),
+                               true, false, false});
+  cluster.ask(2, ApplyRequest{std::move(change)});
+  cluster.pass(1s);
+  cluster.adjust_result = {};
+  REQUIRE(crash.operation.interval == 10s);
+  crash.rc = model::ocf_not_running;
+  return crash;
+}
+
+void crash_s2_and_shut_down(TestCluster& cluster, executor::OperationResult crash) {
+  cluster.connect({{1, 2, 3, 4}, {5}});
+  fail_fences_for(cluster, 5s);
+  cluster.nodes[2].running.erase("S2");
+  cluster.input(2, std::move(crash));
+  cluster.input(2, ShutdownRequested{});
+}
+
 bool is_acknowledged(const TestCluster::Node& node) {
   return !node.replies.empty() && std::holds_alternative<cib::Version>(node.replies.back().answer);
 }
@@ -277,10 +309,46 @@ TEST_CASE("a stopping node stops its resources in the short pause between two sl
   cluster.input(2, ShutdownRequested{});
   cluster.pass(40s);
   REQUIRE(cluster.nodes[2].running.contains("S2"));
-  for (const auto end = cluster.now + 4s; cluster.now < end; cluster.pass(100ms))
-    if (!cluster.fence_calls.empty()) cluster.answer_fence(false);
+  fail_fences_for(cluster, 4s);
   cluster.pass(10s);
   CHECK_FALSE(cluster.nodes[2].running.contains("S2"));
+}
+
+TEST_CASE("a node with a failed service is not fenced after a shutdown during a failing fence") {
+  TestCluster cluster(5, {{"shutdown-escalation", "120s"}}, {}, R"(<rsc_order id="o" first="S2" then="S5"/>)");
+  const std::string failure_timeout = GENERATE("0s", "20s");
+  CAPTURE(failure_timeout);
+  crash_s2_and_shut_down(cluster, monitor_s2(cluster, "failure-timeout", failure_timeout));
+  fail_fences_for(cluster, 50s);
+  REQUIRE(cluster.count("stop S2 on n2") == 0);
+  fail_fences_for(cluster, 50s);
+  CHECK(cluster.count("stop S2 on n2") == 1);
+  CHECK(cluster.nodes[2].exited);
+
+  fail_fences_for(cluster, 30s);
+  cluster.connect({{1, 3, 4, 5}});
+  fail_fences_for(cluster, 60s);
+  CHECK(cluster.count("reboot n2") == 0);
+  CHECK(cluster.holders("S2").size() == 2);
+}
+
+TEST_CASE("a shutdown during a failing fence neither stops a failed service that is unmanaged, nor waits for it") {
+  TestCluster cluster(5, {{"shutdown-escalation", "120s"}});
+  crash_s2_and_shut_down(cluster, monitor_s2(cluster, "is-managed", "false"));
+  fail_fences_for(cluster, 100s);
+  CHECK(cluster.count("stop S2 on n2") == 0);
+  CHECK(cluster.nodes[2].exited);
+}
+
+TEST_CASE("a stopping node stops its resources while a fence is suspended for lack of quorum") {
+  TestCluster cluster(3, {{"shutdown-escalation", "120s"}, {"no-quorum-policy", "freeze"}}, {},
+                      R"(<rsc_order id="o" first="S1" then="S3"/>)");
+  dispatch_fence_of_n3(cluster);
+  cluster.power_off(2);
+  cluster.connect({{1}, {3}});
+  cluster.input(1, ShutdownRequested{});
+  cluster.pass(100s);
+  CHECK_FALSE(cluster.nodes[1].running.contains("S1"));
 }
 
 TEST_CASE("an attribute that was set for a stopped node survives, even if that node first runs alone") {
