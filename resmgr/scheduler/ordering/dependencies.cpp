@@ -512,9 +512,12 @@ void OrderingBuilder::order_anti_colocations() {
     for (const ResourceIndex to : primitives_of(ctx_.cluster, b))
       for (const InstanceIndex j : ctx_.cluster.resources[to].instances) collect_role(j, role_b, true, arriving);
     for (const ActionId x : leaving)
-      for (const ActionId y : arriving)
-        if (x != no_entry && y != no_entry && !is_fence(y) && site_of(x, attribute) == site_of(y, attribute))
+      for (const ActionId y : arriving) {
+        if (x == no_entry || y == no_entry || is_fence(y) || site_of(x, attribute) != site_of(y, attribute)) continue;
+        // A demote can be urgent. order_restarts_after_probes() delays the other ones.
+        if (graph_.actions[x].task != Task::probe || graph_.actions[y].task != Task::demote)
           graph_.add_dependency(x, y, Strength::optional);
+      }
   };
   for (const Colocation& c : ctx_.cluster.colocations) {
     if (!c.score.is_minus_infinity()) continue;

@@ -107,7 +107,7 @@ class Delays {
         graph_.add_dependency(probed, id, Strength::soft);
   }
 
- private:
+  /// Exempts the actions and their prerequisites from all waits that are added afterward.
   void mark_urgent(std::vector<ActionId> todo) {
     while (!todo.empty()) {
       const ActionId id = todo.back();
@@ -118,6 +118,7 @@ class Delays {
     }
   }
 
+ private:
   ActionGraph& graph_;
   std::vector<std::vector<ActionId>> prerequisites_;
   std::vector<bool> is_urgent_;
@@ -154,16 +155,26 @@ void delay_dependents(const SchedulingContext& ctx, ActionGraph& graph, Delays& 
   for (const StateIndex state : restarting) delays.add(probed[state], ends_of(state));
 }
 
-/// Returns true if the plan responds to a fault or a shutdown. Such a plan must not wait for unrelated probes.
-bool is_recovery(const SchedulingContext& ctx, const ActionGraph& graph) {
-  for (const NodeIndex n : ctx.cluster.nodes.indexes())
-    if (graph.fences[n] != no_entry || graph.shutdowns[n] != no_entry) return true;
+/// Returns true if the instance is stopped, has failed or cannot stay on its node. No probe of another one changes
+/// that.
+bool needs_recovery(const SchedulingContext& ctx, InstanceIndex i) {
+  const Assignment& assignment = ctx.placement.assignments[i];
   const auto has_failed = [&](HistoryIndex h) { return ctx.cluster.histories[h].failed(); };
-  for (const InstanceIndex i : ctx.cluster.instances.indexes())
-    if (has_end(graph.instances[i]) &&
-        (must_end_at_once(ctx, i) || std::ranges::any_of(ctx.cluster.instances[i].active, has_failed)))
-      return true;
-  return false;
+  return !assignment.current || assignment.must_leave || !ctx.placement.nodes[*assignment.current].available ||
+         std::ranges::any_of(ctx.cluster.instances[i].active, has_failed);
+}
+
+/// Keeps a failover from waiting for unrelated probes. The rest of the plan still waits for them.
+void exempt_recoveries(const SchedulingContext& ctx, const ActionGraph& graph, Delays& delays) {
+  for (const InstanceIndex i : ctx.cluster.instances.indexes()) {
+    if (!needs_recovery(ctx, i)) continue;
+    const InstanceActions& actions = graph.instances[i];
+    delays.mark_urgent(actions.demotes);
+    delays.mark_urgent(actions.stops);
+    delays.mark_urgent({actions.migrate_to});
+    // An unprobed instance may be running already.
+    if (actions.probes.empty()) delays.mark_urgent({actions.start});
+  }
 }
 
 /// A cleanup also erases the stickiness and the role of a resource, which can change the placement of any other one.
@@ -195,7 +206,8 @@ void order_restarts_after_probes(const SchedulingContext& ctx, ActionGraph& grap
   if (std::ranges::none_of(graph.instances, has_probe) || std::ranges::none_of(graph.instances, has_end)) return;
   Delays delays(ctx, graph);
   delay_dependents(ctx, graph, delays, probes_of, ends_of);
-  if (!is_recovery(ctx, graph)) delay_all_after_cleanup(ctx, graph, delays);
+  exempt_recoveries(ctx, graph, delays);
+  delay_all_after_cleanup(ctx, graph, delays);
 }
 
 }  // namespace relevo::scheduler
