@@ -163,6 +163,8 @@ Management read_management(const LocalView& view) {
     auto& is_managed = management.configured[std::string(instance.history_name)];
     is_managed = is_managed || (resource.orphan ? cluster.options.stop_orphans : resource.options.managed);
   }
+  for (const auto& history : cluster.histories)
+    if (history.node == node && history.response == scheduler::OnFail::block) management.blocked.emplace(history.name);
   return management;
 }
 

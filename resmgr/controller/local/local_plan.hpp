@@ -31,6 +31,7 @@ struct Management {
   std::map<std::string, bool> configured;  ///< whether each known instance is managed
   bool manages_others = true;
   std::optional<WallTime> changes_at{};  ///< the next time at which a date rule starts or stops applying
+  std::set<std::string> blocked{};       ///< the instances that have failed here with on-fail=block
 
   [[nodiscard]] bool is_managed(const std::string& resource) const {
     const auto found = configured.find(resource);

@@ -65,7 +65,9 @@ void assume_failed_resources_active(const NodeView& node, LocalHistory& history,
   const auto management = read_management(node.local_view(now));
   for (const auto resource : node.replica.history().node(node.uuid()).resources()) {
     const std::string name(resource.id());
-    if (!awaits_recovery(resource, node) || history.is_active(name) || !management.is_managed(name)) continue;
+    if (!awaits_recovery(resource, node) || history.is_active(name)) continue;
+    // After a stop, the DC would start a resource that an administrator must examine first.
+    if (!management.is_managed(name) || management.blocked.contains(name)) continue;
     const auto* last = history.last_operation(name);
     // The result of a stop may not have reached the replica yet.
     if (last == nullptr || last->task == "stop") continue;
@@ -120,10 +122,11 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
                     conditions.is_cut_off, node, history, turn);
   // The node leaves only after its results have been ordered. Otherwise its history would still show them as pending.
   // It also waits for the recovery of a failed operation, because the history shows that resource as active until then.
-  // A node that is stuck has stopped its failed resources itself, so only unmanaged ones can remain.
+  // A node that is stuck has stopped its failed resources itself, so only those that it must not stop can remain.
+  const bool has_stopped_failed = is_stuck && !node.in_safe_mode;
   const bool is_recovered =
       is_dc_finished ||
-      (!has_resources && (is_stuck || (history.unsettled().empty() && !has_unresolved_failure(node))));
+      (!has_resources && (has_stopped_failed || (history.unsettled().empty() && !has_unresolved_failure(node))));
   const bool recorded = !is_announced || (is_recovered && !has_pending(replica.cib(), node.uuid()));
   // The node also waits for a fence device that it has called. Its successor would not know what the device has done,
   // and would call it again.

@@ -26,15 +26,16 @@ void fail_fences_for(TestCluster& cluster, Duration time) {
 }
 
 /// Gives S2 a monitor and a meta attribute, and returns the result with which that monitor reports a crash.
-executor::OperationResult monitor_s2(TestCluster& cluster, const std::string& name, const std::string& value) {
+executor::OperationResult monitor_s2(TestCluster& cluster, const std::string& name, const std::string& value,
+                                     const std::string& on_fail = "restart") {
   executor::OperationResult crash;
   cluster.adjust_result = [&crash](std::uint32_t, const executor::OperationResult& result) { crash = result; };
   cib::Change change;
   change.operations.push_back({cib::Verb::modify, "resources",
                                fmt::format(R"(<primitive id="S2">
-    <operations><op id="op" name="monitor" interval="10s"/></operations>
+    <operations><op id="op" name="monitor" interval="10s" on-fail="{}"/></operations>
     <meta_attributes id="m"><nvpair id="m1" name="{}" value="{}"/></meta_attributes></primitive>)",
-                                           name, value),
+                                           on_fail, name, value),
                                true, false, false});
   cluster.ask(2, ApplyRequest{std::move(change)});
   cluster.pass(1s);
@@ -338,6 +339,17 @@ TEST_CASE("a shutdown during a failing fence neither stops a failed service that
   fail_fences_for(cluster, 100s);
   CHECK(cluster.count("stop S2 on n2") == 0);
   CHECK(cluster.nodes[2].exited);
+}
+
+TEST_CASE("a shutdown does not release a service that has failed with on-fail=block") {
+  TestCluster cluster(3);
+  const auto crash = monitor_s2(cluster, "failure-timeout", "0s", "block");
+  cluster.nodes[2].running.erase("S2");
+  cluster.input(2, crash);
+  cluster.input(2, ShutdownRequested{});
+  cluster.pass(10s);
+  CHECK(cluster.nodes[2].exited);
+  CHECK(cluster.count("stop S2 on n2") == 0);
 }
 
 TEST_CASE("a stopping node stops its resources while a fence is suspended for lack of quorum") {
