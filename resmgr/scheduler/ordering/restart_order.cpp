@@ -2,6 +2,8 @@
 #include "resmgr/scheduler/ordering/restart_order.hpp"
 
 #include <algorithm>
+#include <set>
+#include <utility>
 
 #include "resmgr/scheduler/input/unfencing.hpp"
 #include "resmgr/scheduler/placement/resource_queries.hpp"
@@ -107,18 +109,22 @@ class Delays {
         graph_.add_dependency(probed, id, Strength::soft);
   }
 
-  /// Exempts the actions and their prerequisites from all waits that are added afterward.
-  void mark_urgent(std::vector<ActionId> todo) {
+  /// Exempts an action and its prerequisites from the waits that are added afterward.
+  /// The demote of another instance can precede it merely because of the cleanup, and is therefore not exempt.
+  void mark_recovery(ActionId id) { mark_urgent({id}, false); }
+
+ private:
+  void mark_urgent(std::vector<ActionId> todo, bool includes_demotes = true) {
     while (!todo.empty()) {
       const ActionId id = todo.back();
       todo.pop_back();
       if (id == no_entry || is_urgent_[id]) continue;
       is_urgent_[id] = true;
-      todo.insert(todo.end(), prerequisites_[id].begin(), prerequisites_[id].end());
+      for (const ActionId first : prerequisites_[id])
+        if (includes_demotes || graph_.actions[first].task != Task::demote) todo.push_back(first);
     }
   }
 
- private:
   ActionGraph& graph_;
   std::vector<std::vector<ActionId>> prerequisites_;
   std::vector<bool> is_urgent_;
@@ -155,25 +161,41 @@ void delay_dependents(const SchedulingContext& ctx, ActionGraph& graph, Delays& 
   for (const StateIndex state : restarting) delays.add(probed[state], ends_of(state));
 }
 
-/// Returns true if the instance is stopped, has failed or cannot stay on its node. No probe of another one changes
-/// that.
-bool needs_recovery(const SchedulingContext& ctx, InstanceIndex i) {
-  const Assignment& assignment = ctx.placement.assignments[i];
-  const auto has_failed = [&](HistoryIndex h) { return ctx.cluster.histories[h].failed(); };
-  return !assignment.current || assignment.must_leave || !ctx.placement.nodes[*assignment.current].available ||
-         std::ranges::any_of(ctx.cluster.instances[i].active, has_failed);
+/// Returns the group of a primitive, or else the primitive itself.
+ResourceIndex group_or_self(const ClusterState& cluster, ResourceIndex primitive) {
+  const auto parent = cluster.resources[primitive].parent;
+  return parent && cluster.resources[*parent].kind == ResourceKind::group ? *parent : primitive;
+}
+
+/// Returns the groups and the other primitives that are recovering from a failure, each with the node of that failure.
+std::set<std::pair<ResourceIndex, NodeIndex>> failure_sites(const ClusterState& cluster) {
+  std::set<std::pair<ResourceIndex, NodeIndex>> sites;
+  for (const ResourceHistory& history : cluster.histories)
+    if (history.failed()) sites.emplace(group_or_self(cluster, history.resource), history.node);
+  // Once the failed member of a group has stopped, only its fail count shows why the other members move.
+  for (const FailCount& count : cluster.fail_counts)
+    if (!count.expired && !is_running(cluster, count.resource))
+      sites.emplace(group_or_self(cluster, count.resource), count.node);
+  return sites;
 }
 
 /// Keeps a failover from waiting for unrelated probes. The rest of the plan still waits for them.
+///
+/// A start is never exempt. It may follow the stop of a healthy resource that only the cleanup has caused.
 void exempt_recoveries(const SchedulingContext& ctx, const ActionGraph& graph, Delays& delays) {
+  const auto failures = failure_sites(ctx.cluster);
   for (const InstanceIndex i : ctx.cluster.instances.indexes()) {
-    if (!needs_recovery(ctx, i)) continue;
+    const Assignment& assignment = ctx.placement.assignments[i];
+    const ResourceIndex unit = group_or_self(ctx.cluster, ctx.cluster.instances[i].resource);
+    const auto must_leave = [&](ActionId id) {
+      if (id == no_entry) return false;
+      const NodeIndex node(graph.actions[id].node);
+      return assignment.must_leave || !ctx.placement.nodes[node].available || failures.contains({unit, node});
+    };
     const InstanceActions& actions = graph.instances[i];
-    delays.mark_urgent(actions.demotes);
-    delays.mark_urgent(actions.stops);
-    delays.mark_urgent({actions.migrate_to});
-    // An unprobed instance may be running already.
-    if (actions.probes.empty()) delays.mark_urgent({actions.start});
+    for (const auto& ends : {actions.demotes, actions.stops, {actions.migrate_to}})
+      for (const ActionId id : ends)
+        if (must_leave(id)) delays.mark_recovery(id);
   }
 }
 
