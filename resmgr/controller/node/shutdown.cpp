@@ -65,9 +65,9 @@ void assume_failed_resources_active(const NodeView& node, LocalHistory& history,
   const auto management = read_management(node.local_view(now));
   for (const auto resource : node.replica.history().node(node.uuid()).resources()) {
     const std::string name(resource.id());
-    if (!awaits_recovery(resource, node) || history.is_active(name)) continue;
-    // After a stop, the DC would start a resource that an administrator must examine first.
-    if (!management.is_managed(name) || management.blocked.contains(name)) continue;
+    if (!awaits_recovery(resource, node) || history.is_active(name) || !management.is_managed(name)) continue;
+    // A stop ends the block of on-fail=block. With fencing, the fence of this node would end it anyway.
+    if (management.blocked.contains(name) && !node.replica.is_fencing_enabled()) continue;
     const auto* last = history.last_operation(name);
     // The result of a stop may not have reached the replica yet.
     if (last == nullptr || last->task == "stop") continue;

@@ -341,15 +341,21 @@ TEST_CASE("a shutdown during a failing fence neither stops a failed service that
   CHECK(cluster.nodes[2].exited);
 }
 
-TEST_CASE("a shutdown does not release a service that has failed with on-fail=block") {
-  TestCluster cluster(3);
+TEST_CASE("a shutdown stops a service that has failed with on-fail=block only to avoid a fence") {
+  const bool has_fencing = GENERATE(true, false);
+  CAPTURE(has_fencing);
+  TestCluster cluster(3, {{"stonith-enabled", has_fencing ? "true" : "false"}});
   const auto crash = monitor_s2(cluster, "failure-timeout", "0s", "block");
   cluster.nodes[2].running.erase("S2");
   cluster.input(2, crash);
   cluster.input(2, ShutdownRequested{});
   cluster.pass(10s);
   CHECK(cluster.nodes[2].exited);
-  CHECK(cluster.count("stop S2 on n2") == 0);
+  CHECK(cluster.count("stop S2 on n2") == (has_fencing ? 1 : 0));
+  cluster.connect({{1, 3}});
+  cluster.pass(30s);
+  CHECK(cluster.count("reboot n2") == 0);
+  CHECK(cluster.holders("S2").empty() == !has_fencing);
 }
 
 TEST_CASE("a stopping node stops its resources while a fence is suspended for lack of quorum") {
