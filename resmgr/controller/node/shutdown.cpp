@@ -61,13 +61,17 @@ bool has_unresolved_failure(const NodeView& node) {
 
 /// Makes the local stop include the failed resources. Without their stop, the node would be fenced after it has left.
 void assume_failed_resources_active(const NodeView& node, LocalHistory& history, WallTime now) {
-  if (node.in_safe_mode || !has_unresolved_failure(node)) return;
-  const auto management = read_management(node.local_view(now));
+  if (!has_unresolved_failure(node)) return;
+  const auto management = node.in_safe_mode ? Management{} : read_management(node.local_view(now));
   for (const auto resource : node.replica.history().node(node.uuid()).resources()) {
     const std::string name(resource.id());
-    if (!awaits_recovery(resource, node) || history.is_active(name) || !management.is_managed(name)) continue;
+    if (!awaits_recovery(resource, node) || history.is_active(name)) continue;
+    // Safe mode does not evaluate the configuration. It has the previous process's list of unmanaged resources, and any
+    // resource may be blocked.
+    if (!management.is_managed(name) || node.unmanaged.contains(name)) continue;
+    const bool may_be_blocked = node.in_safe_mode || management.blocked.contains(name);
     // A stop ends the block of on-fail=block. With fencing, the fence of this node would end it anyway.
-    if (management.blocked.contains(name) && !node.replica.is_fencing_enabled()) continue;
+    if (may_be_blocked && !node.replica.is_fencing_enabled()) continue;
     const auto* last = history.last_operation(name);
     // The result of a stop may not have reached the replica yet.
     if (last == nullptr || last->task == "stop") continue;
@@ -112,7 +116,7 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   // A fence that is in progress may yet succeed, unless it is suspended for lack of quorum.
   const bool is_stuck = turn.now >= stuck_at_ && !(replica.may_fence() && replica.fences().has_pending());
   const bool dc_stop_failed = is_announced && (is_dc_finished || is_stuck);
-  if (dc_stop_failed) assume_failed_resources_active(node, history, turn.wall);
+  if (dc_stop_failed || is_dc_in_safe_mode(replica)) assume_failed_resources_active(node, history, turn.wall);
   const bool has_resources = node.has_to_stop();
   // A sync is short, so the node waits for it. The DC then moves the resources in the correct cluster-wide order.
   const bool is_in_round = connected && node.sync.was_synced() && node.sync.round().is_active();
@@ -123,10 +127,9 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   // The node leaves only after its results have been ordered. Otherwise its history would still show them as pending.
   // It also waits for the recovery of a failed operation, because the history shows that resource as active until then.
   // A node that is stuck has stopped its failed resources itself, so only those that it must not stop can remain.
-  const bool has_stopped_failed = is_stuck && !node.in_safe_mode;
   const bool is_recovered =
       is_dc_finished ||
-      (!has_resources && (has_stopped_failed || (history.unsettled().empty() && !has_unresolved_failure(node))));
+      (!has_resources && (is_stuck || (history.unsettled().empty() && !has_unresolved_failure(node))));
   const bool recorded = !is_announced || (is_recovered && !has_pending(replica.cib(), node.uuid()));
   // The node also waits for a fence device that it has called. Its successor would not know what the device has done,
   // and would call it again.

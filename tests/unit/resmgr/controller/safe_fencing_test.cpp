@@ -53,6 +53,13 @@ void crash_s2_and_shut_down(TestCluster& cluster, executor::OperationResult cras
   cluster.input(2, ShutdownRequested{});
 }
 
+void enter_safe_mode(TestCluster& cluster, std::uint32_t node) {
+  Started started;
+  started.crash_loop = CrashLoop{on_disk(cluster.nodes[node].core.version()), verbatim("three crashes")};
+  cluster.restart_process(node, std::move(started));
+  cluster.pass(5s);
+}
+
 bool is_acknowledged(const TestCluster::Node& node) {
   return !node.replies.empty() && std::holds_alternative<cib::Version>(node.replies.back().answer);
 }
@@ -318,8 +325,11 @@ TEST_CASE("a stopping node stops its resources in the short pause between two sl
 TEST_CASE("a node with a failed service is not fenced after a shutdown during a failing fence") {
   TestCluster cluster(5, {{"shutdown-escalation", "120s"}}, {}, R"(<rsc_order id="o" first="S2" then="S5"/>)");
   const std::string failure_timeout = GENERATE("0s", "20s");
-  CAPTURE(failure_timeout);
-  crash_s2_and_shut_down(cluster, monitor_s2(cluster, "failure-timeout", failure_timeout));
+  const bool is_in_safe_mode = GENERATE(false, true);
+  CAPTURE(failure_timeout, is_in_safe_mode);
+  const auto crash = monitor_s2(cluster, "failure-timeout", failure_timeout);
+  if (is_in_safe_mode) enter_safe_mode(cluster, 2);
+  crash_s2_and_shut_down(cluster, crash);
   fail_fences_for(cluster, 50s);
   REQUIRE(cluster.count("stop S2 on n2") == 0);
   fail_fences_for(cluster, 50s);
@@ -335,10 +345,30 @@ TEST_CASE("a node with a failed service is not fenced after a shutdown during a 
 
 TEST_CASE("a shutdown during a failing fence neither stops a failed service that is unmanaged, nor waits for it") {
   TestCluster cluster(5, {{"shutdown-escalation", "120s"}});
-  crash_s2_and_shut_down(cluster, monitor_s2(cluster, "is-managed", "false"));
+  const bool is_in_safe_mode = GENERATE(false, true);
+  CAPTURE(is_in_safe_mode);
+  const auto crash = monitor_s2(cluster, "is-managed", "false");
+  if (is_in_safe_mode) enter_safe_mode(cluster, 2);
+  crash_s2_and_shut_down(cluster, crash);
   fail_fences_for(cluster, 100s);
   CHECK(cluster.count("stop S2 on n2") == 0);
   CHECK(cluster.nodes[2].exited);
+}
+
+TEST_CASE("a node with a failed service is not fenced after a shutdown under a DC in safe mode") {
+  TestCluster cluster(3);
+  const auto crash = monitor_s2(cluster, "failure-timeout", "0s");
+  for (const auto node : {1U, 2U, 3U}) enter_safe_mode(cluster, node);
+  cluster.nodes[2].running.erase("S2");
+  cluster.input(2, crash);
+  cluster.input(2, ShutdownRequested{});
+  cluster.pass(10s);
+  REQUIRE(cluster.nodes[2].exited);
+  cluster.connect({{1, 3}});
+  cluster.ask(1, property("batch-limit", "7"));  // ends safe mode
+  cluster.pass(30s);
+  CHECK(cluster.count("reboot n2") == 0);
+  CHECK(cluster.holders("S2").size() == 2);
 }
 
 TEST_CASE("a shutdown stops a service that has failed with on-fail=block only to avoid a fence") {
