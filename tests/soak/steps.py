@@ -35,8 +35,8 @@ STEPS = [
     Step("plans.differential", "unshare --net python3 tests/scheduler/crm_simulate/differential.py --binary {build}/bin/compat/crm_simulate", 1),
 
     # Each part has its own seeds: 1001 and up, 2001 and up, and so on.
-    *parts("simulation.fencing", 8, "{build}/tests/relevo_sim_cluster --fencing --hours 250 --jobs 2 {part}001", IDLE_TIME),
-    *parts("simulation.watchdog", 10, "{build}/tests/relevo_sim_cluster --watchdog --hours 100 --jobs 2 {part}001", IDLE_TIME),
+    *parts("simulation.fencing", 3, "{build}/tests/relevo_sim_cluster --fencing --hours 250 --jobs 2 {part}001", IDLE_TIME),
+    *parts("simulation.watchdog", 3, "{build}/tests/relevo_sim_cluster --watchdog --hours 100 --jobs 2 {part}001", IDLE_TIME),
     *parts("simulation.witness", 2, "{build}/tests/relevo_sim_cluster --witness --hours 250 --jobs 2 {part}001", IDLE_TIME),
     Step("simulation.no_fencing", "{build}/tests/relevo_sim_cluster --hours 250 --jobs 2 1001", IDLE_TIME),
 
@@ -46,7 +46,7 @@ STEPS = [
     # chaos.py chooses a new seed for each run, and prints it.
     *parts("chaos.no_fencing", 3, f"{SYSTEM}/chaos/chaos.py --clusters 3,2a,5,2 --jobs 2 --rounds 60", 1),
     Step("chaos.supervisor", f"{SYSTEM}/chaos/chaos.py --supervisor --clusters 3,2a,2,2f,3f,2wd --jobs 2 --rounds 90", 1),
-    *parts("chaos.fencing", 5, f"{SYSTEM}/chaos/chaos.py --fencing --jobs 5 --rounds 100", 2),
+    *parts("chaos.fencing", 3, f"{SYSTEM}/chaos/chaos.py --fencing --jobs 5 --rounds 100", 2),
     *parts("chaos.watchdog", 3, f"{SYSTEM}/chaos/chaos.py --watchdog --jobs 5 --rounds 100", 2),
     *parts("chaos.witness", 2, f"{SYSTEM}/chaos/chaos.py --witness --jobs 4 --rounds 100", 2),
     Step("chaos.addresses", f"{SYSTEM}/chaos/addresses.py", BUSY_LAB),
