@@ -199,11 +199,11 @@ const executor::Operation* LocalHistory::running(const std::string& resource) co
   return stays ? &found->second.operation : nullptr;
 }
 
-const executor::Operation* LocalHistory::last_operation(const std::string& resource) const {
+const executor::OperationResult* LocalHistory::last_result(const std::string& resource) const {
   const auto found = entries_.find(resource);
   if (found == entries_.end()) return nullptr;
   const auto last = found->second.find(op_history::last_id(resource));
-  return last != found->second.end() ? &last->second.operation : nullptr;
+  return last != found->second.end() ? &last->second : nullptr;
 }
 
 bool LocalHistory::is_in_flight(const std::string& resource, std::string_view task) const {

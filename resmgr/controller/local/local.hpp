@@ -58,8 +58,8 @@ class LocalHistory {
   [[nodiscard]] bool is_in_flight(const std::string& resource, std::string_view task) const;
   /// The operation that made it active; null where it is not, and while it starts or stops.
   [[nodiscard]] const executor::Operation* running(const std::string& resource) const;
-  /// Returns the resource's last operation that is not recurring, or null if its history has none.
-  [[nodiscard]] const executor::Operation* last_operation(const std::string& resource) const;
+  /// Returns the result of the resource's last operation that is not recurring, or null if its history has none.
+  [[nodiscard]] const executor::OperationResult* last_result(const std::string& resource) const;
   /// Returns whether the resource is or may be active.
   [[nodiscard]] bool is_active(const std::string& resource) const { return actives_.contains(resource); }
   [[nodiscard]] bool has_actives() const { return !actives_.empty(); }

@@ -153,6 +153,13 @@ bool may_be_unmanaged(const cib::Document& cib) {
   return !cib.configuration().find_node(disables_management).empty();
 }
 
+bool may_block_on_failure(const cib::Document& cib) {
+  const auto blocks = [](const pugi::xml_node& node) {
+    return xml::attribute_or(node, xml::attribute_or(node, "name") == "on-fail" ? "value" : "on-fail") == "block";
+  };
+  return !cib.configuration().find_node(blocks).empty();
+}
+
 Management read_management(const LocalView& view) {
   const auto cluster = scheduler::read_cluster_state(view.cib, view.now, view.utc_offset);
   const auto node = scheduler::find_node(cluster, name_of(view));

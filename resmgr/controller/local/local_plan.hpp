@@ -42,6 +42,8 @@ struct Management {
 /// Returns whether any setting in the CIB could make a resource unmanaged. This quick test is almost always false, and
 /// then saves evaluating the configuration.
 [[nodiscard]] bool may_be_unmanaged(const cib::Document& cib);
+/// Returns whether any operation could have on-fail=block. This test does not evaluate the configuration either.
+[[nodiscard]] bool may_block_on_failure(const cib::Document& cib);
 /// Evaluates the configuration.
 [[nodiscard]] Management read_management(const LocalView& view);
 

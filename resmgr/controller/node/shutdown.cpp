@@ -13,6 +13,7 @@
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/status.hpp"
 #include "resmgr/history/resource_state.hpp"
+#include "resmgr/model/ocf.hpp"
 
 namespace relevo::controller {
 namespace {
@@ -62,20 +63,22 @@ bool has_unresolved_failure(const NodeView& node) {
 /// Makes the local stop include the failed resources. Without their stop, the node would be fenced after it has left.
 void assume_failed_resources_active(const NodeView& node, LocalHistory& history, WallTime now) {
   if (!has_unresolved_failure(node)) return;
+  // Safe mode does not evaluate the configuration. It has only the previous process's list of unmanaged resources, and
+  // that list lacks the ones that were stopped.
   const auto management = node.in_safe_mode ? Management{} : read_management(node.local_view(now));
+  const bool skips_stopped = node.in_safe_mode && may_be_unmanaged(node.replica.cib());
+  const bool may_block_any = node.in_safe_mode && may_block_on_failure(node.replica.cib());
   for (const auto resource : node.replica.history().node(node.uuid()).resources()) {
     const std::string name(resource.id());
     if (!awaits_recovery(resource, node) || history.is_active(name)) continue;
-    // Safe mode does not evaluate the configuration. It has the previous process's list of unmanaged resources, and any
-    // resource may be blocked.
     if (!management.is_managed(name) || node.unmanaged.contains(name)) continue;
-    const bool may_be_blocked = node.in_safe_mode || management.blocked.contains(name);
     // A stop ends the block of on-fail=block. With fencing, the fence of this node would end it anyway.
-    if (may_be_blocked && !node.replica.is_fencing_enabled()) continue;
-    const auto* last = history.last_operation(name);
+    if ((may_block_any || management.blocked.contains(name)) && !node.replica.is_fencing_enabled()) continue;
+    const auto* last = history.last_result(name);
     // The result of a stop may not have reached the replica yet.
-    if (last == nullptr || last->task == "stop") continue;
-    auto start = *last;
+    if (last == nullptr || last->operation.task == "stop") continue;
+    if (skips_stopped && last->rc == model::ocf_not_running) continue;
+    auto start = last->operation;
     start.task = "start";  // a stopped resource needs no demotion
     history.assume_active(start);
   }
@@ -116,7 +119,8 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   // A fence that is in progress may yet succeed, unless it is suspended for lack of quorum.
   const bool is_stuck = turn.now >= stuck_at_ && !(replica.may_fence() && replica.fences().has_pending());
   const bool dc_stop_failed = is_announced && (is_dc_finished || is_stuck);
-  if (dc_stop_failed || is_dc_in_safe_mode(replica)) assume_failed_resources_active(node, history, turn.wall);
+  if (dc_stop_failed || (node.sync.is_synced() && !can_hand_over))
+    assume_failed_resources_active(node, history, turn.wall);
   const bool has_resources = node.has_to_stop();
   // A sync is short, so the node waits for it. The DC then moves the resources in the correct cluster-wide order.
   const bool is_in_round = connected && node.sync.was_synced() && node.sync.round().is_active();

@@ -95,7 +95,8 @@ void Arrivals::resolve_inherited(const NodeView& node) {
     const auto& [resource, source] = entry;
     // After a `migrate_from`, the last entry can be an old probe with obsolete parameters.
     const auto* known = node.local.running(resource);
-    if (known == nullptr) known = node.local.last_operation(resource);
+    if (const auto* last = node.local.last_result(resource); known == nullptr && last != nullptr)
+      known = &last->operation;
     if (known != nullptr && !has(resource)) adopt(*known, source, node);
     const auto primitive = model::primitive_id_string(resource);
     return has(resource) || !xml::find(node.replica.cib().section("resources"), "primitive", primitive);

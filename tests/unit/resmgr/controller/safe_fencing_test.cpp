@@ -355,9 +355,12 @@ TEST_CASE("a shutdown during a failing fence neither stops a failed service that
   CHECK(cluster.nodes[2].exited);
 }
 
-TEST_CASE("a node with a failed service is not fenced after a shutdown under a DC in safe mode") {
-  TestCluster cluster(3);
-  const auto crash = monitor_s2(cluster, "failure-timeout", "0s");
+TEST_CASE("a shutdown under a DC in safe mode causes no fence, and releases a failed service unless it is blocked") {
+  const bool has_fencing = GENERATE(true, false);
+  const std::string on_fail = GENERATE("restart", "block");
+  CAPTURE(has_fencing, on_fail);
+  TestCluster cluster(3, {{"stonith-enabled", has_fencing ? "true" : "false"}});
+  const auto crash = monitor_s2(cluster, "failure-timeout", "0s", on_fail);
   for (const auto node : {1U, 2U, 3U}) enter_safe_mode(cluster, node);
   cluster.nodes[2].running.erase("S2");
   cluster.input(2, crash);
@@ -366,6 +369,46 @@ TEST_CASE("a node with a failed service is not fenced after a shutdown under a D
   REQUIRE(cluster.nodes[2].exited);
   cluster.connect({{1, 3}});
   cluster.ask(1, property("batch-limit", "7"));  // ends safe mode
+  cluster.pass(30s);
+  CHECK(cluster.count("reboot n2") == 0);
+  CHECK(cluster.holders("S2").empty() == (on_fail == "block" && !has_fencing));
+}
+
+TEST_CASE("a shutdown in safe mode does not stop an unmanaged service that had been stopped before") {
+  TestCluster cluster(3);
+  auto failure = monitor_s2(cluster, "is-managed", "false");
+  cluster.nodes[2].running.erase("S2");
+  cluster.input(2, failure);
+  enter_safe_mode(cluster, 2);
+  REQUIRE_FALSE(cluster.nodes[2].unmanaged.contains("S2"));
+  failure.call_id += 1000;
+  failure.operation.expected_rc = model::ocf_not_running;
+  failure.rc = model::ocf_error;
+  cluster.input(2, failure);
+  cluster.input(2, ShutdownRequested{});
+  cluster.pass(10s);
+  CHECK(cluster.nodes[2].exited);
+  CHECK(cluster.count("stop S2 on n2") == 0);
+}
+
+TEST_CASE("a node with a failed service is not fenced after a shutdown without quorum") {
+  TestCluster cluster(5);
+  const auto crash = monitor_s2(cluster, "failure-timeout", "0s", "block");
+  cluster.nodes[2].running.erase("S2");
+  cluster.input(2, crash);
+  std::vector<std::uint32_t> online{1, 2, 3, 4, 5};
+  for (const auto node : {5U, 4U, 3U, 2U}) {
+    cluster.input(node, ShutdownRequested{});
+    cluster.pass(10s);
+    REQUIRE(cluster.nodes[node].exited);
+    online.pop_back();
+    cluster.power_off(node);
+    cluster.connect({online});
+    cluster.pass(10s);
+  }
+  cluster.boot(3);
+  cluster.boot(4);
+  cluster.connect({{1, 3, 4}});
   cluster.pass(30s);
   CHECK(cluster.count("reboot n2") == 0);
   CHECK(cluster.holders("S2").size() == 2);
