@@ -155,7 +155,8 @@ void Controller::Impl::advance_shutdown(Turn& turn) {
       .awaits_withdrawal = watchdog_guard.awaits_withdrawal(watchdog_daemon, node_view()),
       .is_waiting_dc = is_dc() && cut_off.waits_for_others(node_view(), turn.now),
       .awaits_lost_node = awaits_lost_node(turn.now),
-      .awaits_witness = witness_reporter.awaits_open_record(node_view())};
+      .awaits_witness = witness_reporter.awaits_open_record(node_view()),
+      .has_watchdog = watchdog_daemon.is_enabled()};
   shutdown.advance(conditions, node_view(), stopper, local, turn);
 }
 

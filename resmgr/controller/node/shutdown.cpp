@@ -61,13 +61,15 @@ bool has_unresolved_failure(const NodeView& node) {
 }
 
 /// Makes the local stop include the failed resources. Without their stop, the node would be fenced after it has left.
-void assume_failed_resources_active(const NodeView& node, LocalHistory& history, WallTime now) {
-  if (!has_unresolved_failure(node)) return;
+/// Returns whether it has added any.
+bool assume_failed_resources_active(const NodeView& node, LocalHistory& history, WallTime now) {
+  if (!has_unresolved_failure(node)) return false;
   // Safe mode does not evaluate the configuration. It has only the previous process's list of unmanaged resources, and
   // that list lacks the ones that were stopped.
   const auto management = node.in_safe_mode ? Management{} : read_management(node.local_view(now));
   const bool skips_stopped = node.in_safe_mode && may_be_unmanaged(node.replica.cib());
   const bool may_block_any = node.in_safe_mode && may_block_on_failure(node.replica.cib());
+  bool has_added = false;
   for (const auto resource : node.replica.history().node(node.uuid()).resources()) {
     const std::string name(resource.id());
     if (!awaits_recovery(resource, node) || history.is_active(name)) continue;
@@ -75,13 +77,16 @@ void assume_failed_resources_active(const NodeView& node, LocalHistory& history,
     // A stop ends the block of on-fail=block. With fencing, the fence of this node would end it anyway.
     if ((may_block_any || management.blocked.contains(name)) && !node.replica.is_fencing_enabled()) continue;
     const auto* last = history.last_result(name);
-    // The result of a stop may not have reached the replica yet.
-    if (last == nullptr || last->operation.task == "stop") continue;
-    if (skips_stopped && last->rc == model::ocf_not_running) continue;
+    if (last == nullptr) continue;
+    // A live migration to this node does not replace the last result.
+    const bool is_stopped = last->operation.task == "stop" || (skips_stopped && last->rc == model::ocf_not_running);
+    if (is_stopped && !op_history::may_have_arrived(resource)) continue;
     auto start = last->operation;
     start.task = "start";  // a stopped resource needs no demotion
     history.assume_active(start);
+    has_added = true;
   }
+  return has_added;
 }
 
 /// Returns whether the other node of a cluster with a witness is shutting down too, and is running an operation.
@@ -119,8 +124,12 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   // A fence that is in progress may yet succeed, unless it is suspended for lack of quorum.
   const bool is_stuck = turn.now >= stuck_at_ && !(replica.may_fence() && replica.fences().has_pending());
   const bool dc_stop_failed = is_announced && (is_dc_finished || is_stuck);
-  if (dc_stop_failed || (node.sync.is_synced() && !can_hand_over))
-    assume_failed_resources_active(node, history, turn.wall);
+  // A node without quorum must not give its watchdog a new reason for a reset.
+  const bool stops_failed =
+      dc_stop_failed || (node.sync.is_synced() && !can_hand_over && (replica.may_act() || !conditions.has_watchdog));
+  // The replica must show this node's latest stop, or that stop would be repeated.
+  if (stops_failed && !undelivered_result_ && assume_failed_resources_active(node, history, turn.wall))
+    stopper.discount_retries();
   const bool has_resources = node.has_to_stop();
   // A sync is short, so the node waits for it. The DC then moves the resources in the correct cluster-wide order.
   const bool is_in_round = connected && node.sync.was_synced() && node.sync.round().is_active();

@@ -21,6 +21,7 @@ class Shutdown {
     bool is_waiting_dc = false;  ///< this node is the DC, and does not plan yet; see CutOffPolicy::waits_for_others()
     bool awaits_lost_node = false;  ///< a node in its grace period may continue without this partition
     bool awaits_witness = false;    ///< see WitnessReporter::awaits_open_record()
+    bool has_watchdog = false;      ///< watchdog fencing is enabled
   };
 
   /// Begins the shutdown. Does nothing if it has already begun.

@@ -431,6 +431,28 @@ TEST_CASE("a shutdown stops a service that has failed with on-fail=block only to
   CHECK(cluster.holders("S2").empty() == !has_fencing);
 }
 
+TEST_CASE("a shutdown stops a failed service that has left the node and returned by live migration") {
+  TestCluster cluster(3);
+  auto crash = monitor_s2(cluster, "allow-migrate", "true", "block");
+  cluster.adjust_result = [&crash](std::uint32_t node, const executor::OperationResult& result) {
+    if (node == 2 && result.operation.interval == 10s) crash.call_id = result.call_id;
+  };
+  for (const char* standby : {"on", "off"}) {
+    cluster.ask(1, AttributeRequest{"n2", "standby", standby});
+    cluster.pass(5s);
+  }
+  REQUIRE(cluster.count("migrate_from S2 on n2") == 1);
+  cluster.nodes[2].running.erase("S2");
+  cluster.input(2, crash);
+  cluster.input(2, ShutdownRequested{});
+  cluster.pass(10s);
+  REQUIRE(cluster.nodes[2].exited);
+  CHECK(cluster.count("stop S2 on n2") == 2);
+  cluster.connect({{1, 3}});
+  cluster.pass(30s);
+  CHECK(cluster.count("reboot n2") == 0);
+}
+
 TEST_CASE("a stopping node stops its resources while a fence is suspended for lack of quorum") {
   TestCluster cluster(3, {{"shutdown-escalation", "120s"}, {"no-quorum-policy", "freeze"}}, {},
                       R"(<rsc_order id="o" first="S1" then="S3"/>)");

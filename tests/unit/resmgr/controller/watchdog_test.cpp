@@ -312,3 +312,28 @@ TEST_CASE_METHOD(WatchdogCluster, "unsafe properties are refused while watchdog 
   publish();
   CHECK_FALSE(refuses("no-quorum-policy", "ignore"));
 }
+
+TEST_CASE("a node that holds nothing reports no resource to its watchdog when it shuts down without quorum") {
+  WatchdogCluster cluster;
+  executor::OperationResult failure;
+  cluster.adjust_result = [&failure](std::uint32_t, const executor::OperationResult& result) {
+    if (result.operation.task == "stop") failure = result;
+  };
+  cluster.set_standby_of_n3("on");
+  cluster.adjust_result = {};
+  cluster.ask(1, CleanupRequest{"S3", "n3", true});
+  cluster.connect({{1, 2}, {3}});
+  cluster.pass(10s);
+  failure.call_id += 1000;
+  failure.operation.task = "monitor";
+  failure.operation.interval = 10s;
+  failure.operation.expected_rc = model::ocf_not_running;
+  failure.rc = model::ocf_not_installed;
+  cluster.input(3, failure);
+  REQUIRE(cluster.last<Holdings>(3) == Holdings::nothing);
+  const auto reports = cluster.nodes[3].watchdog_commands.size();
+  cluster.input(3, ShutdownRequested{});
+  cluster.pass(10s);
+  CHECK(cluster.nodes[3].exited);
+  CHECK(cluster.nodes[3].watchdog_commands.size() == reports);
+}
