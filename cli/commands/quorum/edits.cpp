@@ -25,7 +25,7 @@ std::string device_model(const config::Section& root) { return config::options_a
 void validate_tie_breaker(const ParsedConfig& file, const config::NamedValues& values, OptionValidator& validator) {
   std::vector<std::string> allowed{"highest", "lowest"};
   for (const auto* node : config::sections_at(file.sections, "nodelist.node"))
-    allowed.push_back(config::first_value(*node, "nodeid"));
+    allowed.push_back(config::option_of(*node, "nodeid"));
   for (const auto& [name, value] : values)
     if (name == "tie_breaker" && !value.empty() && std::ranges::count(allowed, value) == 0)
       validator.add_error(msg::cluster_config::invalid_value(value, name, join(allowed, ", ")), true);

@@ -91,10 +91,10 @@ Status print_links(const session::ConfigFile& file, config::Editor& editor) {
   for (const auto number : links->numbers) {
     fmt::print("Link {}:\n  Nodes:\n", number);
     for (const auto* node : sections_at(editor.root(), "nodelist.node"))
-      fmt::print("    Node {}: {}\t{}\n", config::first_value(*node, "nodeid"), config::node_name(*node),
-                 config::first_value(*node, fmt::format("ring{}_addr", number)));
+      fmt::print("    Node {}: {}\t{}\n", config::option_of(*node, "nodeid"), config::node_name(*node),
+                 config::option_of(*node, fmt::format("ring{}_addr", number)));
     for (const auto* interface : sections_at(editor.root(), "totem.interface")) {
-      if (parse_uint(config::first_value(*interface, "linknumber")).value_or(0) != number) continue;
+      if (parse_uint(config::option_of(*interface, "linknumber")).value_or(0) != number) continue;
       fmt::print("  Options:\n");
       for (const auto& entry : interface->entries)
         if (entry.key != "linknumber") fmt::print("    {}:\t{}\n", entry.key, entry.value);

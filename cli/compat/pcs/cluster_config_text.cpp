@@ -34,7 +34,7 @@ Settings node_settings(const config::Section& node) {
   for (const auto& [key, value] : config::options_at(node, ""))
     if (key.starts_with("ring") && key.ends_with("_addr"))
       addresses.push_back({{"addr", value}, {"link", key.substr(4, 1)}, {"type", address_type(value)}});
-  return {{"name", config::node_name(node)}, {"nodeid", config::first_value(node, "nodeid")}, {"addrs", addresses}};
+  return {{"name", config::node_name(node)}, {"nodeid", config::option_of(node, "nodeid")}, {"addrs", addresses}};
 }
 
 Settings device_settings(const config::Section& root) {

@@ -9,7 +9,7 @@
 
 namespace relevo::config {
 
-/// Replaces the first `config_version` line, and returns the new text. If there is none, the option becomes the first
+/// Replaces each `config_version` line, and returns the new text. If there is none, the option becomes the first
 /// line of the totem section. A text without a totem section is returned unchanged. Errors: a syntax error.
 Result<std::string> set_config_version(std::string_view text, std::uint64_t version);
 

@@ -88,10 +88,11 @@ const Section* find_section(const Section& parent, std::string_view name) {
   return found.empty() ? nullptr : found.front();
 }
 
-std::string first_value(const Section& section, std::string_view key) {
+std::string option_of(const Section& section, std::string_view key) {
+  std::string value;
   for (const auto& entry : section.entries)
-    if (entry.key == key) return entry.value;
-  return {};
+    if (entry.key == key && !entry.value.empty()) value = entry.value;
+  return value;
 }
 
 }  // namespace relevo::config

@@ -64,7 +64,7 @@ class Editor {
 [[nodiscard]] std::vector<const Section*> find_sections(const Section& parent, std::string_view name);
 /// Returns the first subsection of `parent` that has this name, or null.
 [[nodiscard]] const Section* find_section(const Section& parent, std::string_view name);
-/// Returns the value of the first entry with this key, or an empty string.
-[[nodiscard]] std::string first_value(const Section& section, std::string_view key);
+/// Returns the value that applies for this key, which is the last one that is not empty. Otherwise the result is empty.
+[[nodiscard]] std::string option_of(const Section& section, std::string_view key);
 
 }  // namespace relevo::config

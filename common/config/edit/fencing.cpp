@@ -9,7 +9,7 @@ Result<std::string> set_fencing_option(std::string_view text, const std::string&
   auto editor = Editor::parse(text, "cluster.conf");
   if (!editor) return pass(editor.error());
   const auto sections = find_sections(editor->root(), "fencing");
-  if (sections.size() == 1 && first_value(*sections.front(), name) == value) return editor->text();
+  if (sections.size() == 1 && option_of(*sections.front(), name) == value) return editor->text();
   for (const auto* section : sections)
     for (const auto& entry : section->entries)
       if (entry.key == name) editor->erase(entry.line);

@@ -29,29 +29,31 @@ std::vector<const Section*> listed_nodes(const Section& root) {
 /// Also removes a witness, which needs exactly two nodes.
 void adjust_two_node(Editor& editor, std::size_t node_count) {
   const auto quorum_sections = find_sections(editor.root(), "quorum");
-  std::optional<std::size_t> two_node_line;
+  bool has_two_node = false;
   bool has_device = false;
   for (const auto* quorum : quorum_sections) {
-    for (const auto& entry : quorum->entries)
-      if (entry.key == "two_node") two_node_line = entry.line;
+    for (const auto& entry : quorum->entries) {
+      if (entry.key != "two_node") continue;
+      has_two_node = true;
+      if (node_count != 2) editor.erase(entry.line);
+    }
     for (const auto* device : find_sections(*quorum, "device"))
-      if (node_count != 2 && first_value(*device, "model") == "witness")
+      if (node_count != 2 && option_of(*device, "model") == "witness")
         editor.erase(*device);
-      else if (!first_value(*device, "model").empty())
+      else if (!option_of(*device, "model").empty())
         has_device = true;
   }
   const bool has_tie_breaker = parse_bool(options_at(editor.root(), "quorum")["auto_tie_breaker"]).value_or(false);
-  if (node_count == 2 && !two_node_line && !has_device && !has_tie_breaker && !quorum_sections.empty())
+  if (node_count == 2 && !has_two_node && !has_device && !has_tie_breaker && !quorum_sections.empty())
     editor.append(*quorum_sections.back(), {"    two_node: 1"});
-  if (node_count != 2 && two_node_line) editor.erase(*two_node_line);
 }
 
 }  // namespace
 
 std::string node_name(const Section& node) {
-  auto name = first_value(node, "name");
+  auto name = option_of(node, "name");
   for (std::size_t link = 0; name.empty() && link < max_links; ++link)
-    name = first_value(node, fmt::format("ring{}_addr", link));
+    name = option_of(node, fmt::format("ring{}_addr", link));
   return name;
 }
 
@@ -65,7 +67,7 @@ Result<std::string> add_node(std::string_view text, const std::string& name,
   std::set<std::uint64_t> ids;
   for (const auto* node : nodes) {
     if (node_name(*node) == name) return fail(ErrorKind::exists, msg::hosts::node_exists(name));
-    ids.insert(parse_uint(first_value(*node, "nodeid")).value_or(0));
+    ids.insert(parse_uint(option_of(*node, "nodeid")).value_or(0));
   }
   std::uint64_t id = 1;
   while (ids.contains(id)) ++id;
@@ -110,7 +112,7 @@ Result<std::string> rename_node(std::string_view text, const std::string& old_na
   if (renamed == nullptr) return fail(ErrorKind::not_found, msg::hosts::node_not_in_cluster(old_name));
   for (const auto& entry : renamed->entries)
     if (entry.key == "name") editor->replace(entry.line, editor->indent(entry.line) + "name: " + new_name);
-  if (first_value(*renamed, "name").empty()) editor->append(*renamed, {"        name: " + new_name});
+  if (option_of(*renamed, "name").empty()) editor->append(*renamed, {"        name: " + new_name});
   return editor->text();
 }
 
@@ -118,10 +120,10 @@ Result<std::string> set_node_votes(std::string_view text, NodeId id, std::uint32
   auto editor = Editor::parse(text, msg::hosts::configuration().text());
   if (!editor) return pass(editor.error());
   for (const auto* node : listed_nodes(editor->root())) {
-    if (node->name != "node") continue;
+    if (node->name != "node" || parse_uint(option_of(*node, "nodeid")) != id.value) continue;
     std::optional<std::size_t> id_line, votes_line;
     for (const auto& entry : node->entries) {
-      if (entry.key == "nodeid" && parse_uint(entry.value) == id.value) id_line = entry.line;
+      if (entry.key == "nodeid") id_line = entry.line;
       if (entry.key == "quorum_votes") votes_line = entry.line;
     }
     if (!id_line) continue;

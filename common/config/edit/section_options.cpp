@@ -61,7 +61,8 @@ std::vector<const Section*> sections_at(const Section& root, std::string_view pa
 OptionValues options_at(const Section& root, std::string_view path) {
   OptionValues out;
   for (const auto* section : sections_at(root, path))
-    for (const auto& entry : section->entries) out[entry.key] = entry.value;
+    for (const auto& entry : section->entries)
+      if (!entry.value.empty() || !out.contains(entry.key)) out[entry.key] = entry.value;
   return out;
 }
 

@@ -29,7 +29,7 @@ TEST_CASE("editor: braces and options in comments are ignored", "[config_edit]")
   auto editor = Editor::parse("# a {\na {\n  # }\n  # k: 0\n  k: 1\n  b {\n  }\n  # c {\n}\n# end\n", "f").value();
   const auto sections = find_sections(editor.root(), "a");
   REQUIRE(sections.size() == 1);
-  CHECK(first_value(*sections[0], "k") == "1");
+  CHECK(option_of(*sections[0], "k") == "1");
   CHECK(find_section(*sections[0], "c") == nullptr);
   editor.erase(*sections[0]);
   CHECK(editor.text() == "# a {\n# end\n");
