@@ -1,6 +1,7 @@
 // Whole clusters of controllers under outages: who is fenced, when, and what a node that returns may do.
 #include <catch2/catch.hpp>
 
+#include "resmgr/controller/sync/disks.hpp"
 #include "tests/unit/resmgr/controller/alone.hpp"
 #include "tests/unit/resmgr/controller/test_cluster.hpp"
 
