@@ -26,20 +26,24 @@ export class Upload {
   constructor(readonly file: Blob, readonly etag?: string) {}
 }
 
-export function request(path: string, signal: AbortSignal, body?: object): Promise<Response> {
-  const headers: Record<string, string> = { "X-Relevo-Key": keyNow() };
+export async function request(path: string, signal: AbortSignal, body?: object): Promise<Response> {
+  const key = keyNow();
+  const headers: Record<string, string> = { "X-Relevo-Key": key };
   const upload = body instanceof Upload ? body : null;
   if (body) headers["Content-Type"] = upload ? "application/yaml" : "application/json";
   // A browser repeats a request whose connection was reset, and a restart can move the address of this page.
   if (path === "services/restart") headers["Idempotency-Key"] = crypto.randomUUID();
   if (upload?.etag) headers["If-Match"] = upload.etag;
-  return fetch(BASE + path, {
+  const answer = await fetch(BASE + path, {
     method: upload ? "PUT" : body ? "POST" : "GET",
     headers,
     body: upload?.file ?? (body ? JSON.stringify(body) : null),
     cache: "no-store",
     signal,
   });
+  // A late response to a request of the previous session must not end the current one.
+  if (answer.status === 401 && path !== "login" && path !== "confirm" && key === keyNow()) endSession("login.ended");
+  return answer;
 }
 
 /** What waits for an answer that cannot come any more: its connection led to where the address was. */
@@ -57,7 +61,6 @@ export async function call<T>(path: string, body?: object, limit = 60_000): Prom
     hear(data.error ?? data);
     if (answer.ok) return data as T;
     const { id = "failed", message = "", details = {} } = data.error ?? {};
-    if (answer.status === 401 && path !== "login" && path !== "confirm") endSession("login.ended");
     throw new Failure(answer.status, id, message, details);
   } catch (error) {
     throw error instanceof Failure ? error : new Failure(0, "no_answer", "");
@@ -73,7 +76,7 @@ export async function logIn(user: string, password: string) {
   change({ session, ended: null });
 }
 
-export function endSession(ended: "login.ended" | "login.out") {
+function endSession(ended: "login.ended" | "login.out") {
   localStorage.removeItem(KEY);
   change({ session: null, state: null, ended, ...noSheets });
 }

@@ -1,6 +1,6 @@
 // The server's stream of states. When the address moves to another host, the old connection gets neither an end nor a
 // reset: silence is what tells.
-import { endSession, giveUpWaiting, keyNow, request } from "./api";
+import { giveUpWaiting, keyNow, request } from "./api";
 import type { State } from "./model";
 import { redraw } from "./redraw";
 import { app, change, comingHost, isStale, SILENCE_MS } from "./store";
@@ -53,7 +53,6 @@ async function listen(limit: number): Promise<boolean> {
   let hasHeard = false, hasState = false;
   try {
     const answer = await request("live", own.signal);
-    if (answer.status === 401) endSession("login.ended");
     change({ isCrowded: answer.status === 429 });
     if (!answer.ok || !answer.body) return false;
     const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader();

@@ -194,10 +194,14 @@ class Chromium:
         self.wait(f"{selector} to click on", f"((one) => (one?.click(), one))(document.querySelector({json.dumps(selector + ':not(:disabled)')}))")
 
     def fill(self, selector: str, value: str) -> None:
-        """Replaces the value of a text field, or selects an option."""
-        self.focus(selector)
-        self.run(f"""document.activeElement.value = {json.dumps(value)};
-          for (const name of ['input', 'change']) document.activeElement.dispatchEvent(new Event(name, {{bubbles: true}}))""")
+        """Replaces the value of a text field, or selects an option. This is one step, because the page can move the focus between two."""
+        self.wait(f"{selector} to fill", f"""((field) => {{
+          field?.focus();
+          if (!field || document.activeElement !== field) return false;
+          field.value = {json.dumps(value)};
+          for (const name of ['input', 'change']) field.dispatchEvent(new Event(name, {{bubbles: true}}));
+          return true;
+        }})(document.querySelector({json.dumps(selector)}))""")
 
     def click_text(self, label: str, within: str = "main") -> None:
         """Clicks the first enabled button that has this label."""

@@ -21,6 +21,25 @@ EXPIRE_PASSWORD = """window.realFetch = fetch; window.isConfirmed = false;
     return realFetch(path, options);
   }; 0"""
 
+# Records whether the name field has the keyboard at the moment when the login form appears.
+WATCH_LOGIN_FORM = """new MutationObserver((_, observer) => {
+    if (!document.querySelector('[name=user]')) return;
+    window.focusOfLoginForm = document.activeElement.name ?? '';
+    observer.disconnect();
+  }).observe(document.body, {childList: true, subtree: true}); 0"""
+
+# Delays the next request for the user's role until sendDelayedRequest() is called.
+DELAY_REQUEST = """window.realFetch = fetch;
+  window.fetch = (path, options) => {
+    if (!path.endsWith('/me')) return realFetch(path, options);
+    window.fetch = realFetch;
+    return new Promise((resolve) => window.sendDelayedRequest = async () => {
+      const response = await realFetch(path, {...options, signal: null});
+      resolve(response);
+      return response.status;
+    });
+  }; 0"""
+
 
 def prepare(lab: Lab) -> None:
     for node in lab.nodes():
@@ -154,14 +173,25 @@ def warns_without_promoted_instance(lab: Lab, browser: Chromium) -> None:
     expect(browser.run("!document.querySelector('.verdict.good, [data-resource=database-clone] .good')"), "a clone without a promoted instance is not green")
 
 
-def follows_role_change(lab: Lab, browser: Chromium) -> None:
+def changes_user(lab: Lab, browser: Chromium) -> None:
     lab.sh("nodo1", "sh", "-ec", f"useradd -M -G haclient olga; echo olga:{PASSWORD} | chpasswd")
     go(browser, "nodes")
+    browser.run(WATCH_LOGIN_FORM)
+    browser.run(DELAY_REQUEST)
+    browser.wait("a request for the role", "window.sendDelayedRequest")
     browser.click(".bar .tools button:last-child")
     browser.fill("[name=user]", "olga")
+    expect(browser.run("focusOfLoginForm") == "user", "the name field has the keyboard as soon as the login form appears")
     browser.fill("[type=password]", PASSWORD)
     browser.press("Enter")
     browser.wait_text("Standby...", ".nodes")
+    expect(browser.run("sendDelayedRequest()") == 401, "the server refuses a late request of the previous user")
+    lab.sh("nodo1", "pcs", "resource", "create", "after_login", "ocf:pacemaker:Dummy")
+    browser.wait("the new resource or the login form", "document.querySelector('.login') || document.body.innerText.includes('after_login')")
+    expect(browser.run("!document.querySelector('.login')"), "that refusal does not log out the new user")
+
+
+def follows_role_change(lab: Lab, browser: Chromium) -> None:
     expect("Stop..." not in browser.text(".nodes"), "an operator has no button of an administrator")
     client = Client(lab, browser.key)
     assert client.api("roles", {"user": "olga", "role": "viewer"}, client.log_in()).status == 200
@@ -171,7 +201,7 @@ def follows_role_change(lab: Lab, browser: Chromium) -> None:
 
 STEPS = (form_follows_later_changes, edits_custom_attributes, waits_for_restart, omits_parameters_of_previous_agent, forgets_password,
          event_list_has_no_gap, waits_for_stop, lists_move_below_its_cause, offers_cleanup_only_while_needed, warns_without_promoted_instance,
-         follows_role_change)
+         changes_user, follows_role_change)
 
 
 def updates() -> None:

@@ -1,6 +1,6 @@
 // Name and password. Of the cluster it shows nothing but that this node is taking over, while it does.
 import { h } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { call, Failure, logIn } from "../api";
 import { startLive } from "../live";
 import { app } from "../store";
@@ -34,7 +34,8 @@ export function Login() {
   const user = useRef<HTMLInputElement>(null);
   const password = useRef<HTMLInputElement>(null);
   const isTakingOver = useTakingOver();
-  useEffect(() => user.current?.focus(), []);
+  // A later effect would take the keyboard from someone who is already in the password field.
+  useLayoutEffect(() => user.current?.focus(), []);
   const send = async (event: Event) => {
     event.preventDefault();
     setBusy(true);
