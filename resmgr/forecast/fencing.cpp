@@ -64,9 +64,15 @@ bool would_fail(const ClusterState& cluster, ResourceIndex index, const fencer::
   if (std::ranges::all_of(device.runners, has_failed)) return true;
   // A device that runs only on the target has worked until now, and the other nodes that have not tried may reach it.
   const bool has_failed_anywhere = !failed.empty() || failed_earlier.contains(device.id);
+  // After a failed start, the status has the device as active on that node until it is stopped.
+  const auto may_work = [&](scheduler::HistoryIndex one) {
+    const auto& history = cluster.histories[one];
+    return !history.failed() || !failed.contains(cluster.nodes[history.node].name);
+  };
   return has_failed_anywhere &&
-         std::ranges::none_of(cluster.resources[index].instances,
-                              [&](scheduler::InstanceIndex one) { return !cluster.instances[one].active.empty(); });
+         std::ranges::none_of(cluster.resources[index].instances, [&](scheduler::InstanceIndex one) {
+           return std::ranges::any_of(cluster.instances[one].active, may_work);
+         });
 }
 
 UserMessage level_problem(const cib::Document& document, const ClusterState& cluster, const fencer::Level& level,

@@ -173,7 +173,8 @@ class Predictor {
       result_.transitions.push_back({std::move(plan), {}});
       return true;
     }
-    if (finish_shutdown(cluster) || reset_nodes(cluster) || unlock_resources(cluster)) return true;
+    if (finish_shutdown(cluster) || reset_nodes(cluster)) return true;
+    if (!repeats_fence(plan) && unlock_resources(cluster)) return true;
     note_blocked_fences(plan);
     result_.last_plan = std::move(plan);
     summarize(cluster);
@@ -244,6 +245,14 @@ class Predictor {
       has_new_hold = true;
     }
     return has_new_hold;
+  }
+
+  /// Returns whether the DC keeps retrying a fence that fails. The cluster does not become idle then.
+  [[nodiscard]] bool repeats_fence(const Plan& plan) const {
+    return std::ranges::any_of(plan.actions, [&](const scheduler::Action& action) {
+      return action.task == Task::fence && options_.holds &&
+             options_.holds->fencing_blockers.contains(plan.nodes[action.node].name);
+    });
   }
 
   void note_blocked_fences(const Plan& plan) {

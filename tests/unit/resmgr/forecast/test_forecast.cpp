@@ -2,6 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "common/config/cluster_config.hpp"
+#include "common/message/codes/controller.hpp"
 #include "common/message/codes/forecast.hpp"
 #include "common/message/codes/quorum.hpp"
 #include "common/message/codes/takeover.hpp"
@@ -177,6 +178,20 @@ TEST_CASE("forecast: a device that runs nowhere has failed, even if only the tar
   CHECK(cluster.what_if({{EventKind::kill, "n1"}}).unfenced.contains("n1"));
 }
 
+TEST_CASE("forecast: a failed device does not count as working after its start has failed on a returning node") {
+  TestCluster cluster(4, service("a") + power_switch, with_fencing);
+  for (const auto* node : {"n3", "n4"}) cluster.happen({{EventKind::stop, node}});
+  for (const auto* node : {"1", "2"})
+    attributes::set_transient(cluster.document, node, "fail-count-power#start_0", "INFINITY");
+  cluster.happen({});
+  cluster.happen({{EventKind::kill, "n1"}});
+  // With this hold, the first plan only starts the device, and the second plan has the fence.
+  cluster.conditions.holds.fencing_blockers["n1"] = {msg::controller::partition_without_quorum()};
+  const auto outcome = cluster.what_if({{EventKind::start, "n3"}, {EventKind::start, "n4"}});
+  CHECK(outcome.unfenced.contains("n1"));
+  CHECK(nodes_of(outcome).empty());
+}
+
 TEST_CASE("forecast: a lost node whose last fence has failed stays unfenced") {
   TestCluster cluster(3, service("a") + power_switch, with_fencing);
   cluster.conditions.failed_fences["n1"] = verbatim("timed out");
@@ -257,6 +272,19 @@ TEST_CASE("forecast: a clean stop recovers neither a locked nor an unmanaged res
   cluster.happen({{EventKind::maintenance, "n1"}});
   const auto outcome = cluster.what_if({{EventKind::stop, "n1"}});
   CHECK(nodes_of(outcome).empty());
+}
+
+TEST_CASE("forecast: the shutdown locks of a returned node stay while a fence keeps failing") {
+  TestCluster cluster(4, service("a") + power_switch, {{"stonith-enabled", "true"}, {"shutdown-lock", "true"}});
+  cluster.happen({{EventKind::stop, "n1"}});
+  REQUIRE(inject_node_event(cluster.document, "n2", NodeEvent::fail, today.at));
+  cluster.conditions.failed_fences["n2"] = verbatim("timed out");
+  const auto has_lock = [&] {
+    return cluster.what_if({{EventKind::start, "n1"}}).document.text().find("shutdown-lock=") != std::string::npos;
+  };
+  CHECK(has_lock());
+  cluster.conditions.failed_fences.clear();
+  CHECK_FALSE(has_lock());
 }
 
 TEST_CASE("forecast: the effects of a change include later transitions, and omit what happens anyway") {
