@@ -127,9 +127,12 @@ void Controller::Impl::stop_if_cut_off(Turn& turn) {
   if (!cut_off.is_cut_off(node, turn.now)) {
     // During a shutdown, the local stop continues even if the node is back in contact.
     if (!shutdown.has_begun()) stopper.cancel(node, turn);
-  } else if (node.has_to_stop()) {
-    stopper.advance(CutOffPolicy::reason(node), /*is_cut_off=*/true, node, local, turn);
+    return;
   }
+  // Without a stop, a crashed service would make the watchdog reset this node.
+  if (watchdog_daemon.is_enabled())
+    for (const auto& monitor : watchdog_guard.failures_to_stop(node, turn.wall)) local.assume_active(monitor);
+  if (node.has_to_stop()) stopper.advance(CutOffPolicy::reason(node), /*is_cut_off=*/true, node, local, turn);
 }
 
 bool Controller::Impl::awaits_lost_node(Instant now) const {

@@ -50,6 +50,10 @@ class WatchdogGuard {
   [[nodiscard]] bool holds_resources(const NodeView& node) const {
     return has_unknown_resources_ || holdings_.has_any(node.local);
   }
+  /// See WatchdogHoldings::failures_to_stop().
+  [[nodiscard]] std::vector<executor::Operation> failures_to_stop(const NodeView& node, WallTime now) const {
+    return holdings_.failures_to_stop(node, now);
+  }
   /// Returns whether this node has not allowed the source to begin the migration of this resource.
   [[nodiscard]] bool withholds_migration(const std::string& resource) const {
     return withheld_migrations_.contains(resource);

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "resmgr/cib/quorum_exemptions.hpp"
+#include "resmgr/controller/local/local_plan.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/sync/disks.hpp"
 #include "resmgr/executor/fence_agent.hpp"
@@ -58,14 +59,26 @@ void WatchdogHoldings::on_result(const executor::OperationResult& result) {
   // With these two codes the resource cannot run on this node, and no stop follows the probe.
   const bool cannot_run = result.rc == model::ocf_not_installed || result.rc == model::ocf_invalid_parameter;
   if (is_monitor && is_failure(result) && !cannot_run)
-    failed_monitors_.insert(operation.resource);
+    failed_monitors_.insert_or_assign(operation.resource, operation);
   else if ((is_monitor || operation.task == "stop") && !is_failure(result))
     failed_monitors_.erase(operation.resource);
 }
 
 bool WatchdogHoldings::has_any(const LocalHistory& local) const {
   return local.may_have_active([this](const executor::Operation& operation) { return needs_fencing(operation); }) ||
-         !std::ranges::all_of(failed_monitors_, [this](const std::string& resource) { return is_exempt(resource); });
+         !std::ranges::all_of(failed_monitors_, [this](const auto& failed) { return is_exempt(failed.first); });
+}
+
+std::vector<executor::Operation> WatchdogHoldings::failures_to_stop(const NodeView& node, WallTime now) const {
+  std::vector<executor::Operation> monitors;
+  for (const auto& [resource, monitor] : failed_monitors_)
+    if (!is_exempt(resource) && !node.local.is_active(resource)) monitors.push_back(monitor);
+  if (monitors.empty()) return monitors;
+  // Safe mode does not evaluate the configuration, so it cannot tell which of these resources are unmanaged.
+  if (node.in_safe_mode) return may_be_unmanaged(node.replica.cib()) ? std::vector<executor::Operation>() : monitors;
+  const auto management = read_management(node.local_view(now));
+  std::erase_if(monitors, [&](const executor::Operation& one) { return !management.is_managed(one.resource); });
+  return monitors;
 }
 
 }  // namespace relevo::controller

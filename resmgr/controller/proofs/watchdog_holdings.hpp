@@ -2,10 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "resmgr/controller/node/node_view.hpp"
 
@@ -27,13 +29,17 @@ class WatchdogHoldings {
   void on_result(const executor::OperationResult& result);
   /// Returns whether a resource that needs fencing is or may be active.
   [[nodiscard]] bool has_any(const LocalHistory& local) const;
+  /// Returns the failed monitor of each managed resource that counts as a holding although it is not active.
+  /// A successful stop ends such a holding.
+  [[nodiscard]] std::vector<executor::Operation> failures_to_stop(const NodeView& node, WallTime now) const;
 
  private:
   [[nodiscard]] bool is_exempt(const std::string& resource) const;
 
   std::set<std::string> exempt_;
   std::optional<std::pair<std::uint64_t, cib::Version>> configuration_;  ///< the lineage and version of `exempt_`
-  std::set<std::string> failed_monitors_;  ///< the resources whose last probe or monitor did not show their state
+  /// For each resource, its last probe or monitor if that has failed and no stop has succeeded since.
+  std::map<std::string, executor::Operation> failed_monitors_;
 };
 
 }  // namespace relevo::controller

@@ -3,6 +3,7 @@
 
 #include "resmgr/controller/sync/disks.hpp"
 #include "tests/unit/resmgr/controller/alone.hpp"
+#include "tests/unit/resmgr/controller/monitored_service.hpp"
 #include "tests/unit/resmgr/controller/test_cluster.hpp"
 
 using namespace relevo;
@@ -24,26 +25,6 @@ void dispatch_fence_of_n3(TestCluster& cluster) {
 void fail_fences_for(TestCluster& cluster, Duration time) {
   for (const auto end = cluster.now + time; cluster.now < end; cluster.pass(100ms))
     if (!cluster.fence_calls.empty()) cluster.answer_fence(false);
-}
-
-/// Gives S2 a monitor and a meta attribute, and returns the result with which that monitor reports a crash.
-executor::OperationResult monitor_s2(TestCluster& cluster, const std::string& name, const std::string& value,
-                                     const std::string& on_fail = "restart") {
-  executor::OperationResult crash;
-  cluster.adjust_result = [&crash](std::uint32_t, const executor::OperationResult& result) { crash = result; };
-  cib::Change change;
-  change.operations.push_back({cib::Verb::modify, "resources",
-                               fmt::format(R"(<primitive id="S2">
-    <operations><op id="op" name="monitor" interval="10s" on-fail="{}"/></operations>
-    <meta_attributes id="m"><nvpair id="m1" name="{}" value="{}"/></meta_attributes></primitive>)",
-                                           on_fail, name, value),
-                               true, false, false});
-  cluster.ask(2, ApplyRequest{std::move(change)});
-  cluster.pass(1s);
-  cluster.adjust_result = {};
-  REQUIRE(crash.operation.interval == 10s);
-  crash.rc = model::ocf_not_running;
-  return crash;
 }
 
 void crash_s2_and_shut_down(TestCluster& cluster, executor::OperationResult crash) {

@@ -7,6 +7,7 @@
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/explain/verify_watchdog.hpp"
 #include "tests/unit/resmgr/controller/alone.hpp"
+#include "tests/unit/resmgr/controller/monitored_service.hpp"
 #include "tests/unit/resmgr/controller/test_cluster.hpp"
 
 using namespace relevo;
@@ -336,4 +337,37 @@ TEST_CASE("a node that holds nothing reports no resource to its watchdog when it
   cluster.pass(10s);
   CHECK(cluster.nodes[3].exited);
   CHECK(cluster.nodes[3].watchdog_commands.size() == reports);
+}
+
+TEST_CASE("a node without quorum stops a crashed service, so that its watchdog does not reset it") {
+  WatchdogCluster cluster;
+  const bool is_blocked = GENERATE(false, true);
+  const bool shuts_down = GENERATE(false, true);
+  CAPTURE(is_blocked, shuts_down);
+  const auto crash = monitor_s2(cluster, "priority", "0", is_blocked ? "block" : "restart");
+  if (!is_blocked) cluster.connect({{1, 3}, {2}});
+  cluster.nodes[2].running.erase("S2");
+  cluster.input(2, crash);
+  if (is_blocked) cluster.connect({{1, 3}, {2}});
+  REQUIRE(cluster.last<Holdings>(2) == Holdings::active);
+  if (shuts_down) cluster.input(2, ShutdownRequested{});
+  cluster.pass(10s);
+  CHECK(cluster.count("stop S2 on n2") == 1);
+  CHECK(cluster.last<Holdings>(2) == Holdings::nothing);
+}
+
+TEST_CASE("a node without quorum keeps a crashed service as a holding if it is unmanaged or its stop fails") {
+  WatchdogCluster cluster;
+  const bool is_managed = GENERATE(false, true);
+  CAPTURE(is_managed);
+  const auto crash = monitor_s2(cluster, "is-managed", is_managed ? "true" : "false");
+  cluster.adjust_result = [](std::uint32_t, executor::OperationResult& result) {
+    if (result.operation.task == "stop") result.rc = model::ocf_error;
+  };
+  cluster.connect({{1, 3}, {2}});
+  cluster.nodes[2].running.erase("S2");
+  cluster.input(2, crash);
+  cluster.pass(10s);
+  CHECK((cluster.count("stop S2 on n2") > 0) == is_managed);
+  CHECK(cluster.last<Holdings>(2) == Holdings::active);
 }
