@@ -82,8 +82,10 @@ function endSession(ended: "login.ended" | "login.out") {
 }
 
 export async function logOut() {
+  const key = keyNow();
   await call("logout", {}).catch(() => {});
-  endSession("login.out");
+  // If the response was lost, the user may have logged in again by now.
+  if (!hasKey() || keyNow() === key) endSession("login.out");
 }
 
 const RENEW_AFTER_S = 60;

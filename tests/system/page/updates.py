@@ -28,11 +28,11 @@ WATCH_LOGIN_FORM = """new MutationObserver((_, observer) => {
     observer.disconnect();
   }).observe(document.body, {childList: true, subtree: true}); 0"""
 
-# Delays the next request for the user's role until sendDelayedRequest() is called.
-DELAY_REQUEST = """window.realFetch = fetch;
+# Delays one request for the user's role until sendDelayedRequest() is called, and the response to a logout until endLogout().
+DELAY_REQUESTS = """window.realFetch = fetch;
   window.fetch = (path, options) => {
-    if (!path.endsWith('/me')) return realFetch(path, options);
-    window.fetch = realFetch;
+    if (path.endsWith('/logout')) return realFetch(path, options).then((response) => new Promise((resolve) => window.endLogout = () => resolve(response)));
+    if (!path.endsWith('/me') || window.sendDelayedRequest) return realFetch(path, options);
     return new Promise((resolve) => window.sendDelayedRequest = async () => {
       const response = await realFetch(path, {...options, signal: null});
       resolve(response);
@@ -177,7 +177,7 @@ def changes_user(lab: Lab, browser: Chromium) -> None:
     lab.sh("nodo1", "sh", "-ec", f"useradd -M -G haclient olga; echo olga:{PASSWORD} | chpasswd")
     go(browser, "nodes")
     browser.run(WATCH_LOGIN_FORM)
-    browser.run(DELAY_REQUEST)
+    browser.run(DELAY_REQUESTS)
     browser.wait("a request for the role", "window.sendDelayedRequest")
     browser.click(".bar .tools button:last-child")
     browser.fill("[name=user]", "olga")
@@ -186,9 +186,10 @@ def changes_user(lab: Lab, browser: Chromium) -> None:
     browser.press("Enter")
     browser.wait_text("Standby...", ".nodes")
     expect(browser.run("sendDelayedRequest()") == 401, "the server refuses a late request of the previous user")
+    browser.run("window.fetch = realFetch; endLogout()")
     lab.sh("nodo1", "pcs", "resource", "create", "after_login", "ocf:pacemaker:Dummy")
     browser.wait("the new resource or the login form", "document.querySelector('.login') || document.body.innerText.includes('after_login')")
-    expect(browser.run("!document.querySelector('.login')"), "that refusal does not log out the new user")
+    expect(browser.run("!document.querySelector('.login')"), "neither that refusal nor a late response to the logout ends the new session")
 
 
 def follows_role_change(lab: Lab, browser: Chromium) -> None:
