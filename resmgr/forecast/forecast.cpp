@@ -174,7 +174,7 @@ class Predictor {
       return true;
     }
     if (finish_shutdown(cluster) || reset_nodes(cluster)) return true;
-    if (!repeats_fence(plan) && unlock_resources(cluster)) return true;
+    if (!repeats_fence(plan, cluster) && unlock_resources(cluster)) return true;
     note_blocked_fences(plan);
     result_.last_plan = std::move(plan);
     summarize(cluster);
@@ -248,7 +248,8 @@ class Predictor {
   }
 
   /// Returns whether the DC keeps retrying a fence that fails. The cluster does not become idle then.
-  [[nodiscard]] bool repeats_fence(const Plan& plan) const {
+  [[nodiscard]] bool repeats_fence(const Plan& plan, const ClusterState& cluster) const {
+    if (!cluster.options.score("stonith-max-attempts").is_plus_infinity()) return false;
     return std::ranges::any_of(plan.actions, [&](const scheduler::Action& action) {
       return action.task == Task::fence && options_.holds &&
              options_.holds->fencing_blockers.contains(plan.nodes[action.node].name);

@@ -283,7 +283,8 @@ TEST_CASE("forecast: the shutdown locks of a returned node stay while a fence ke
     return cluster.what_if({{EventKind::start, "n1"}}).document.text().find("shutdown-lock=") != std::string::npos;
   };
   CHECK(has_lock());
-  cluster.conditions.failed_fences.clear();
+  SECTION("the fence succeeds") { cluster.conditions.failed_fences.clear(); }
+  SECTION("the retries end") { cluster.happen({{EventKind::property, "stonith-max-attempts=3"}}); }
   CHECK_FALSE(has_lock());
 }
 
