@@ -125,3 +125,21 @@ TEST_CASE_METHOD(WindowCluster,
   REQUIRE_THAT(nodes[3].log, Catch::Contains("in sync with 1 of 1"));
   CHECK(holders("S3") == "n3");
 }
+
+TEST_CASE_METHOD(WindowCluster, "a resource that is deleted in maintenance mode keeps running") {
+  const bool shuts_down = GENERATE(false, true);
+  CAPTURE(shuts_down);
+  ask(1, property("maintenance-mode", "true"));
+  ApplyRequest request;
+  request.change.operations = {{cib::Verb::remove, "constraints", R"(<rsc_location id="l3"/>)"},
+                               {cib::Verb::remove, "resources", R"(<primitive id="S3"/>)"}};
+  ask(1, std::move(request));
+  pass(1s);
+  REQUIRE(nodes[1].core.snapshot().cib.find(R"(<primitive id="S3")") == std::string::npos);
+  if (shuts_down)
+    input(3, ShutdownRequested{});
+  else
+    isolate();
+  pass(10s);
+  CHECK(holders("S3") == "n3");
+}
