@@ -130,7 +130,7 @@ void Controller::Impl::stop_if_cut_off(Turn& turn) {
     return;
   }
   // Without a stop, a crashed service would make the watchdog reset this node.
-  if (watchdog_daemon.is_enabled())
+  if (watchdog_daemon.node(node.id()).mode == watchdog::Mode::armed)
     for (const auto& monitor : watchdog_guard.failures_to_stop(node, turn.wall)) local.assume_active(monitor);
   if (node.has_to_stop()) stopper.advance(CutOffPolicy::reason(node), /*is_cut_off=*/true, node, local, turn);
 }

@@ -9,7 +9,7 @@ namespace relevo::controller::testing {
 
 /// Gives S2 a monitor and a meta attribute, and returns the result with which that monitor reports a crash.
 inline executor::OperationResult monitor_s2(TestCluster& cluster, const std::string& name, const std::string& value,
-                                     const std::string& on_fail = "restart") {
+                                            const std::string& on_fail = "restart") {
   using namespace std::chrono_literals;
   executor::OperationResult crash;
   cluster.adjust_result = [&crash](std::uint32_t, const executor::OperationResult& result) { crash = result; };

@@ -371,3 +371,15 @@ TEST_CASE("a node without quorum keeps a crashed service as a holding if it is u
   CHECK((cluster.count("stop S2 on n2") > 0) == is_managed);
   CHECK(cluster.last<Holdings>(2) == Holdings::active);
 }
+
+TEST_CASE("a node without quorum leaves a blocked service alone while its watchdog is paused") {
+  WatchdogCluster cluster;
+  const auto crash = monitor_s2(cluster, "priority", "0", "block");
+  for (auto& node : cluster.state.nodes) node.mode = watchdog::Mode::paused;
+  cluster.publish();
+  cluster.nodes[2].running.erase("S2");
+  cluster.input(2, crash);
+  cluster.connect({{1, 3}, {2}});
+  cluster.pass(10s);
+  CHECK(cluster.count("stop S2 on n2") == 0);
+}
