@@ -119,9 +119,12 @@ void World::record_fence(const Host& caller, const AgentRun& run, std::uint64_t 
   target.evidence.fenced_at = now_;
   // Another fault since the call can lose the result, and then the cluster has to fence again.
   const auto is_heard = [&](const Host* node) { return node != &target && hears(*node, target); };
+  // Rule P2 in docs/internals/safety.md discards the result if the caller has lost quorum during the call.
+  const bool is_discarded = scenario_.arbiter && caller.evidence.quorum_lost_at > run.started;
   // No other node can know of a fence that a node has carried out on itself while it was alone.
   // A node that takes over a job does not know its calls, and repeats them.
-  if (&caller != &target && !target.evidence.may_have_lost_job && std::ranges::none_of(nodes_, is_heard))
+  if (&caller != &target && !is_discarded && !target.evidence.may_have_lost_job &&
+      std::ranges::none_of(nodes_, is_heard))
     target.evidence.fenced_at_fault = faults_at_call;
   // A call that began before the last fault does not count toward a loop, because that fault can lose its result.
   if (faults_at_call != faults_) return;
