@@ -136,6 +136,7 @@ struct PlannedResource {
   std::string standard, provider, type;
   Attributes meta;                  ///< CRM_meta_* of each of its actions, without the prefix
   std::vector<std::string> inside;  ///< the group, clone or bundle that it is part of, innermost first
+  bool is_orphan = false;           ///< only a history has it, and not the configuration
 };
 
 struct Placement {

@@ -5,7 +5,10 @@
 #include "resmgr/scheduler/holds/absent_nodes.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
+#include <string_view>
+#include <vector>
 
 #include "common/base/text.hpp"
 #include "common/message/codes/controller.hpp"
@@ -25,6 +28,9 @@
 namespace relevo::scheduler {
 namespace {
 
+/// The class, provider and type of an agent.
+using AgentName = std::array<std::string_view, 3>;
+
 /// The absent node on which a resource may still be active.
 struct AbsentCopy {
   /// Why nothing has stopped the resource there.
@@ -34,6 +40,8 @@ struct AbsentCopy {
   Cause cause = Cause::node_left;
   bool promoted = false;
   bool is_fence_device = false;
+  AgentName agent{};       ///< empty if a cleanup has erased the history
+  pugi::xml_node state{};  ///< the node's element in the status section
 
   [[nodiscard]] UserMessage reason() const {
     if (cause == Cause::node_left) return msg::controller::blocked_by_departed_node(node);
@@ -68,19 +76,42 @@ AbsentCopies copies_on_absent_nodes(const cib::Document& cib) {
                                                          : Cause::unmanaged;
     const auto unmanaged = unmanaged_on_lost_node(cib, uuid);
     if (cause == Cause::unmanaged && unmanaged.empty()) continue;
-    const auto add = [&](const std::string& id, bool promoted, bool is_fence_device) {
+    const auto add = [&](const std::string& id, bool promoted, const AgentName& agent) {
+      const bool is_fence_device = model::is_fence_class(agent[0]);
+      const std::string name(xml::attribute_or(state, "uname"));
       if (cause != Cause::unmanaged || (unmanaged.contains(id) && !is_fence_device))
-        all.emplace(id, AbsentCopy{std::string(xml::attribute_or(state, "uname")), cause, promoted, is_fence_device});
+        all.emplace(id, AbsentCopy{name, cause, promoted, is_fence_device, agent, state});
     };
     for (const auto resource : op_history::NodeHistory(state).resources())
       if (op_history::may_be_active(resource))
         add(std::string(resource.id()), op_history::may_be_promoted(resource),
-            model::is_fence_class(xml::attribute_or(resource.element(), "class")));
+            {xml::attribute_or(resource.element(), "class"), xml::attribute_or(resource.element(), "provider"),
+             xml::attribute_or(resource.element(), "type")});
     // A cleanup has erased these histories, and the node was lost before their probes ended.
     for (const auto& id : words(attributes::transient(cib, uuid, model::erased_history_attribute).value_or("")))
-      if (!op_history::has_known_state(op_history::NodeHistory(state).find(id))) add(id, true, false);
+      if (!op_history::has_known_state(op_history::NodeHistory(state).find(id))) add(id, true, {});
   }
   return all;
+}
+
+using NamedCopy = const AbsentCopies::value_type*;
+
+/// Returns the copies whose names the configuration no longer has. They may have been renamed.
+std::vector<NamedCopy> copies_with_former_names(const AbsentCopies& copies, const Plan& plan) {
+  std::set<std::string_view> configured;
+  // Only the entries for instances have an agent.
+  for (const PlannedResource& resource : plan.resources)
+    if (!resource.is_orphan && !resource.type.empty()) configured.insert(resource.name);
+  std::vector<NamedCopy> found;
+  for (const auto& copy : copies)
+    if (!configured.contains(copy.first) && !copy.second.is_fence_device) found.push_back(&copy);
+  return found;
+}
+
+/// A resource with the same agent may be the same service, unless the copy's node has probed it.
+bool may_be_same_service(const PlannedResource& resource, const AbsentCopy& copy) {
+  return copy.agent == AgentName{resource.standard, resource.provider, resource.type} &&
+         !op_history::has_known_state(op_history::NodeHistory(copy.state).find(resource.name));
 }
 
 void warn_about_copy(const std::string& resource, const AbsentCopy& copy, Plan& plan) {
@@ -116,18 +147,22 @@ void hold_if_active_on_absent_node(const cib::Document& document, const std::set
   auto all = copies_on_absent_nodes(document);
   std::erase_if(all, [&](const auto& copy) { return ignored_nodes.contains(copy.second.node); });
   if (all.empty()) return;
+  const auto renamed = copies_with_former_names(all, plan);
   for (Action& action : plan.actions) {
     if (!activates(action.task)) continue;
-    const std::string& resource = plan.resources[action.resource].name;
+    const PlannedResource& resource = plan.resources[action.resource];
     // An anonymous clone can have an instance on each absent node.
-    const auto [first, end] = all.equal_range(resource);
-    const auto found = std::find_if(first, end, [&](const auto& copy) {
-      return conflicts_with_instance(plan, action, copy.second.node, copy.second.promoted);
+    std::vector<NamedCopy> copies;
+    for (auto [copy, end] = all.equal_range(resource.name); copy != end; ++copy) copies.push_back(&*copy);
+    for (const NamedCopy copy : renamed)
+      if (may_be_same_service(resource, copy->second)) copies.push_back(copy);
+    const auto found = std::ranges::find_if(copies, [&](NamedCopy copy) {
+      return conflicts_with_instance(plan, action, copy->second.node, copy->second.promoted);
     });
-    if (found == end) continue;
-    const AbsentCopy& copy = found->second;
-    withhold_activation(plan, action, copy.reason(), msg::planner::confirm_stop_advice(resource, copy.node));
-    warn_about_copy(resource, copy, plan);
+    if (found == copies.end()) continue;
+    const auto& [name, copy] = **found;
+    withhold_activation(plan, action, copy.reason(), msg::planner::confirm_stop_advice(name, copy.node));
+    warn_about_copy(name, copy, plan);
   }
   warn_about_unmanaged_copies(all, plan);
 }

@@ -17,6 +17,7 @@ namespace relevo::scheduler {
 /// unmanaged on a node when it was lost. The earlier stages assume that such a node runs nothing, so they would start a
 /// second instance. The hold lasts until the node returns, or until an administrator confirms the stop by clearing its
 /// history. Each withheld action adds a warning to the plan, and so does a resource that is still unmanaged.
+/// If the configuration no longer has that resource, the hold covers those that may be the same under a new name.
 /// The histories of `ignored_nodes` are not read.
 void hold_if_active_on_absent_node(const cib::Document& document, const std::set<std::string>& ignored_nodes,
                                    Plan& plan);

@@ -363,7 +363,7 @@ void add_names(const ClusterState& cluster, Plan& plan) {
     PlannedResource planned{std::string(name_of(instance)),    std::string(instance.name),
                             std::string(resource.agent_class), std::string(resource.provider),
                             std::string(resource.type),        {},
-                            parent_ids(resource.parent)};
+                            parent_ids(resource.parent),       resource.orphan};
     const auto put = [&](const char* name, const auto& value) {
       planned.meta.emplace_back(name, fmt::format("{}", value));
     };

@@ -1,6 +1,6 @@
 """What the commands do while a node is absent and may still be running resources. The test follows each hint.
 
-usage: scenarios.py unmanaged|unclean|blocked_change
+usage: scenarios.py unmanaged|renamed|unclean|blocked_change
 """
 import re
 import subprocess
@@ -76,6 +76,23 @@ def unmanaged() -> None:
             lab.lab("heal")
 
 
+def renamed() -> None:
+    with Lab(nodes=3) as lab:
+        relevo(lab, "resource create db ocf:pacemaker:Dummy state=/run/db.state --disabled")
+        relevo(lab, f"constraint location db prefers {NODE2}")
+        relevo(lab, "resource enable db --wait")
+        relevo(lab, "resource unmanage db")
+        lab.lab("partition", "1,3:2")
+        wait_until("the status shows the copy", lambda: hint_in(relevo(lab, "status").stdout, "resource refresh"))
+        relevo(lab, "resource delete db --force")
+        relevo(lab, "resource create database ocf:pacemaker:Dummy state=/run/db.state")
+        relevo(lab, "status wait 60")
+        expect([n for n in lab.nodes() if is_running(lab, n)] == ["nodo2"], "no second copy starts under the new name")
+        lab.sh("nodo2", "rm", "/run/db.state")
+        relevo(lab, hint_in(relevo(lab, "status").stdout, "resource refresh"))
+        wait_until("the suggested command lets the resource start", lambda: is_running(lab, "nodo1") or is_running(lab, "nodo3"))
+
+
 def unclean() -> None:
     with Lab(nodes=3) as lab:
         for node in lab.nodes():
@@ -111,4 +128,4 @@ def blocked_change() -> None:
         expect(done.returncode == 1 and "has not been fenced" in done.stderr, f"the change is refused: {done.stderr.strip()}")
 
 
-main({one.__name__: one for one in (unmanaged, unclean, blocked_change)}[sys.argv[1]])
+main({one.__name__: one for one in (unmanaged, renamed, unclean, blocked_change)}[sys.argv[1]])

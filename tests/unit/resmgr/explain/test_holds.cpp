@@ -69,6 +69,34 @@ TEST_CASE("holds: a resource that may be active on a node that has left stays st
   CHECK_FALSE(scheduler::plan(document, now, {.simulated_down_nodes = {"n2"}})->placements.front().blocked);
 }
 
+TEST_CASE("holds: a resource that was renamed while it may be active on an absent node stays stopped") {
+  const auto other_agent = R"(<primitive id="mail" class="ocf" provider="heartbeat" type="Delay"/>)";
+  auto document = small_cib(dummy("site") + other_agent, "", web_on_offline_node("down"));
+  const auto explanation = explained(document, {}, "site");
+  CHECK(stays_stopped_because(explanation, msg::controller::blocked_by_departed_node));
+  CHECK(explanation.hold_remedy == msg::planner::confirm_stop_advice("web", "n2"));
+  CHECK(explained(document, {}, "mail").verdict.is(msg::explain::starts));
+
+  // A node that has found `site` stopped while `web` was running has shown that they are different services.
+  auto resources = document.section("status").last_child().child("lrm").child("lrm_resources");
+  auto site = resources.append_copy(resources.first_child());
+  site.attribute("id") = "site";
+  site.first_child().attribute("id") = "site_last_0";
+  site.first_child().attribute("operation") = "stop";
+  site.first_child().attribute("operation_key") = "site_stop_0";
+  CHECK(explained(document, {}, "site").verdict.is(msg::explain::starts));
+}
+
+TEST_CASE("holds: a resource that has become a unique clone while it may be active on an absent node stays stopped") {
+  const auto clone = R"(<clone id="c"><meta_attributes id="m"><nvpair id="u" name="globally-unique" value="true"/>
+                        </meta_attributes>)" +
+                     dummy("web") + "</clone>";
+  const auto plan = scheduler::plan(small_cib(clone, "", web_on_offline_node("down")), now).value();
+  const auto is_start = [](const scheduler::Action& one) { return one.task == scheduler::Task::start; };
+  REQUIRE(std::ranges::any_of(plan.actions, is_start));
+  CHECK(std::ranges::none_of(plan.actions, [&](const auto& one) { return is_start(one) && one.runnable; }));
+}
+
 TEST_CASE("holds: a resource of a lost node in maintenance mode stays stopped") {
   auto document = small_cib(dummy("web"), "", web_on_offline_node("member"));
   CHECK(explained(document).verdict.is(msg::explain::starts));
