@@ -129,8 +129,8 @@ void Controller::Impl::stop_if_cut_off(Turn& turn) {
     if (!shutdown.has_begun()) stopper.cancel(node, turn);
     return;
   }
-  // Without a stop, a crashed service would make the watchdog reset this node.
-  if (watchdog_daemon.node(node.id()).mode == watchdog::Mode::armed)
+  // Without a stop, a crashed service would make the watchdog reset this node. Only an armed device has a timeout.
+  if (watchdog_daemon.node(node.id()).timeout.count() > 0)
     for (const auto& monitor : watchdog_guard.failures_to_stop(node, turn.wall)) local.assume_active(monitor);
   if (node.has_to_stop()) stopper.advance(CutOffPolicy::reason(node), /*is_cut_off=*/true, node, local, turn);
 }

@@ -75,7 +75,7 @@ STEPS = [
         Step(f"{name}.switch_outage", f"{SYSTEM}/watchdog/self_fencing.py --only switch_outage{option}", QUIET_LAB))),
     Step("watchdog.load", f"{SYSTEM}/watchdog/self_fencing.py --only load"),
     Step("watchdog.short_disturbances", f"{SYSTEM}/watchdog/self_fencing.py --only short_disturbances --runs 20", QUIET_LAB),
-    Step("watchdog.timeout_and_stop", f"{SYSTEM}/watchdog/self_fencing.py --only longer_timeout clean_stop", QUIET_LAB),
+    Step("watchdog.timeout_and_stop", f"{SYSTEM}/watchdog/self_fencing.py --only longer_timeout clean_stop crashed_service", QUIET_LAB),
     *(Step(f"witness.{case}", f"{SYSTEM}/witness_failover/failover.py {case} --runs 20 --outage 600", QUIET_LAB) for case in WITNESS_CASES),
     Step("watchdog.earlier_release", f"{SYSTEM}/watchdog/earlier_release.py", QUIET_LAB),
     Step("watchdog.sbd_migration", f"{SYSTEM}/sbd/migration.py", BUSY_LAB),

@@ -214,6 +214,17 @@ def clean_stop(_: Options) -> None:
         expect(not relay.closed, "a watchdog that cannot be stopped stays open and is fed")
 
 
+def crashed_service(_: Options) -> None:
+    with armed_cluster() as cluster:
+        cluster.pcs("resource", "create", "db", "ocf:pacemaker:Dummy", "state=/run/db.state", "op", "monitor", "interval=1s", "on-fail=block")
+        node = wait_until("the service runs", lambda: next((one for one in cluster.nodes if cluster.path(one, "/run/db.state").exists()), None))
+        cluster.path(node, "/run/db.state").unlink()
+        wait_until("the service is blocked", lambda: "blocked" in cluster.pcs("status"))
+        cluster.isolate(node)
+        time.sleep(BEYOND_RESET)
+        cluster.recover("isolation of a node whose only service has crashed", [])
+
+
 def load(options: Options) -> None:
     with armed_cluster() as cluster, contextlib.ExitStack() as cleanup:
         cluster.start_writer()
@@ -231,7 +242,8 @@ def load(options: Options) -> None:
 
 
 CHECKS: dict[str, Callable[[Options], None]] = {check.__name__: check for check in (
-    faults, stalled_feed, short_disturbances, switch_outage, arbiter, one_disk, three_disks, longer_timeout, clean_stop, load)}
+    faults, stalled_feed, short_disturbances, switch_outage, arbiter, one_disk, three_disks, longer_timeout, clean_stop,
+    crashed_service, load)}
 
 
 def test() -> None:

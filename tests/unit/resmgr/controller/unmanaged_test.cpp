@@ -1,4 +1,4 @@
-// Clusters without fencing, in which a resource becomes unmanaged at about the time when its node is cut off.
+// Which unmanaged resources a node keeps when it is cut off. Most of these clusters have no fencing.
 #include <catch2/catch.hpp>
 
 #include "tests/unit/resmgr/controller/test_cluster.hpp"
@@ -126,20 +126,21 @@ TEST_CASE_METHOD(WindowCluster,
   CHECK(holders("S3") == "n3");
 }
 
-TEST_CASE_METHOD(WindowCluster, "a resource that is deleted in maintenance mode keeps running") {
-  const bool shuts_down = GENERATE(false, true);
-  CAPTURE(shuts_down);
-  ask(1, property("maintenance-mode", "true"));
+TEST_CASE("a resource that is deleted in maintenance mode keeps running only with fencing") {
+  const bool has_fencing = GENERATE(false, true), shuts_down = GENERATE(false, true);
+  CAPTURE(has_fencing, shuts_down);
+  TestCluster cluster(3, {{"stonith-enabled", has_fencing ? "true" : "false"}});
+  cluster.ask(1, property("maintenance-mode", "true"));
   ApplyRequest request;
   request.change.operations = {{cib::Verb::remove, "constraints", R"(<rsc_location id="l3"/>)"},
                                {cib::Verb::remove, "resources", R"(<primitive id="S3"/>)"}};
-  ask(1, std::move(request));
-  pass(1s);
-  REQUIRE(nodes[1].core.snapshot().cib.find(R"(<primitive id="S3")") == std::string::npos);
+  cluster.ask(1, std::move(request));
+  cluster.pass(1s);
+  REQUIRE(cluster.nodes[1].core.snapshot().cib.find(R"(<primitive id="S3")") == std::string::npos);
   if (shuts_down)
-    input(3, ShutdownRequested{});
+    cluster.input(3, ShutdownRequested{});
   else
-    isolate();
-  pass(10s);
-  CHECK(holders("S3") == "n3");
+    cluster.connect({{1, 2}, {3}});
+  cluster.pass(10s);
+  CHECK(cluster.holders("S3") == (has_fencing ? "n3" : ""));
 }

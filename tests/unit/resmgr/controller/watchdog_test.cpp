@@ -372,14 +372,19 @@ TEST_CASE("a node without quorum keeps a crashed service as a holding if it is u
   CHECK(cluster.last<Holdings>(2) == Holdings::active);
 }
 
-TEST_CASE("a node without quorum leaves a blocked service alone while its watchdog is paused") {
+TEST_CASE("a node without quorum stops a blocked service only if its watchdog device is armed") {
   WatchdogCluster cluster;
   const auto crash = monitor_s2(cluster, "priority", "0", "block");
-  for (auto& node : cluster.state.nodes) node.mode = watchdog::Mode::paused;
-  cluster.publish();
   cluster.nodes[2].running.erase("S2");
   cluster.input(2, crash);
+  // A node that cannot store its promise reports a failure, but its device is armed.
+  const bool is_device_armed = GENERATE(false, true);
+  for (auto& node : cluster.state.nodes) {
+    node.mode = is_device_armed ? watchdog::Mode::failed : watchdog::Mode::paused;
+    node.timeout = is_device_armed ? 6s : 0s;
+  }
+  cluster.publish();
   cluster.connect({{1, 3}, {2}});
   cluster.pass(10s);
-  CHECK(cluster.count("stop S2 on n2") == 0);
+  CHECK(cluster.count("stop S2 on n2") == (is_device_armed ? 1 : 0));
 }
