@@ -164,14 +164,10 @@ Management read_management(const LocalView& view) {
   const auto cluster = scheduler::read_cluster_state(view.cib, view.now, view.utc_offset);
   const auto node = scheduler::find_node(cluster, name_of(view));
   if (node && cluster.nodes[*node].maintenance) return {{}, false, cluster.changes_at};
-  // A deleted resource may come back under any name. Only a fence then prevents a second copy, so only with fencing
-  // does maintenance mode keep it running here.
-  const bool stops_orphans = cluster.options.stop_orphans && !(cluster.options.maintenance && cluster.options.fencing);
-  Management management{{}, stops_orphans, cluster.changes_at};
+  Management management{{}, cluster.options.stop_orphans && !cluster.options.maintenance, cluster.changes_at};
   for (const auto& instance : cluster.instances) {
-    const auto& resource = cluster.resources[instance.resource];
     auto& is_managed = management.configured[std::string(instance.history_name)];
-    is_managed = is_managed || (resource.orphan ? stops_orphans : resource.options.managed);
+    is_managed = is_managed || cluster.resources[instance.resource].options.managed;
   }
   for (const auto& history : cluster.histories)
     if (history.node == node && history.response == scheduler::OnFail::block) management.blocked.emplace(history.name);

@@ -5,6 +5,7 @@
 #include "common/base/assert.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/controller/replica/erased_history.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/controller/replica/node_table.hpp"
 #include "resmgr/history/resource_state.hpp"
@@ -73,6 +74,7 @@ void NodeTable::mark_absent(SharedCib& cib, NodeId node, Standing standing) cons
   RELEVO_ASSERT(standing != Standing::left, "node {} counts as stopped without evidence", node);
   auto& document = cib.document();
   const auto uuid = uuid_of(cib, node);
+  const bool was_lost = standing_of(cib, node) == Standing::lost;
   set_standing(document, uuid, name_of(node), standing);
   if (standing != Standing::lost) return;
   // Rule P8. Without fencing, only this list shows what a node in maintenance mode may keep running.
@@ -82,8 +84,10 @@ void NodeTable::mark_absent(SharedCib& cib, NodeId node, Standing standing) cons
   // Rule P5. A node that has rebooted knows of a migration to it only from its arrival records.
   clear_transient_except_arrivals(document, uuid);
   if (erased) attributes::set_transient(document, uuid, model::erased_history_attribute, *erased);
-  if (unmanaged && level() >= recovery_level)
-    attributes::set_transient(document, uuid, model::unmanaged_resources_attribute, *unmanaged);
+  if (!unmanaged || level() < recovery_level) return;
+  attributes::set_transient(document, uuid, model::unmanaged_resources_attribute, *unmanaged);
+  // After the loss, a missing history means that an administrator has confirmed the stop.
+  if (!was_lost) record_missing_histories(document, cib.history().node(uuid), uuid, *unmanaged);
 }
 
 void NodeTable::mark_stopped(SharedCib& cib, NodeId node, Evidence evidence) const {

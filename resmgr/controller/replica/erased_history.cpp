@@ -8,6 +8,7 @@
 #include "common/base/text.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/controller/replica/history.hpp"
+#include "resmgr/history/resource_state.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
@@ -48,6 +49,14 @@ void ErasedHistory::store(cib::Document& cib, std::string_view uuid) const {
 bool outlasts_pending_probe(std::string_view task, int rc, const executor::Operation& next) {
   const bool shows_stopped = task == "monitor" && (rc == model::ocf_not_running || rc == model::ocf_not_installed);
   return next.task == "monitor" && next.interval.count() == 0 && rc != model::ocf_ok && !shows_stopped;
+}
+
+void record_missing_histories(cib::Document& cib, op_history::NodeHistory history, std::string_view uuid,
+                              std::string_view ids) {
+  std::string missing;
+  for (const auto& id : words(ids))
+    if (!op_history::has_known_state(history.find(id))) missing += " " + id;
+  add_to_list(cib, uuid, model::erased_history_attribute, missing);
 }
 
 bool clear_erased_history(cib::Document& cib, std::string_view uuid) {

@@ -32,6 +32,11 @@ class ErasedHistory {
 /// operation must stay until the result. A node that left in between would otherwise seem to run no copy.
 [[nodiscard]] bool outlasts_pending_probe(std::string_view task, int rc, const executor::Operation& next);
 
+/// Adds those of the space-separated IDs to the node's record that its history lacks.
+/// No probe follows the cleanup of a deleted resource, so its history stays missing although it may be active.
+void record_missing_histories(cib::Document& cib, op_history::NodeHistory history, std::string_view uuid,
+                              std::string_view ids);
+
 /// Removes the node's record. Returns whether it had one.
 bool clear_erased_history(cib::Document& cib, std::string_view uuid);
 

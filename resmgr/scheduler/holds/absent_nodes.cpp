@@ -108,10 +108,19 @@ std::vector<NamedCopy> copies_with_former_names(const AbsentCopies& copies, cons
   return found;
 }
 
-/// A resource with the same agent may be the same service, unless the copy's node has probed it.
-bool may_be_same_service(const PlannedResource& resource, const AbsentCopy& copy) {
+/// Returns whether the resource has run on any node.
+bool has_run(const cib::Document& cib, const std::string& resource) {
+  return std::ranges::any_of(cib.section("status").children("node_state"), [&](const pugi::xml_node& state) {
+    const auto entries = op_history::NodeHistory(state).find(resource);
+    return op_history::certainly_active(entries) || (entries.last() && entries.last().task() != "monitor");
+  });
+}
+
+/// A resource with the same agent may be the same service, unless the copy's node has probed it or it has already run.
+bool may_be_same_service(const cib::Document& cib, const PlannedResource& resource, const AbsentCopy& copy) {
   return copy.agent == AgentName{resource.standard, resource.provider, resource.type} &&
-         !op_history::has_known_state(op_history::NodeHistory(copy.state).find(resource.name));
+         !op_history::has_known_state(op_history::NodeHistory(copy.state).find(resource.name)) &&
+         !has_run(cib, resource.name);
 }
 
 void warn_about_copy(const std::string& resource, const AbsentCopy& copy, Plan& plan) {
@@ -155,7 +164,7 @@ void hold_if_active_on_absent_node(const cib::Document& document, const std::set
     std::vector<NamedCopy> copies;
     for (auto [copy, end] = all.equal_range(resource.name); copy != end; ++copy) copies.push_back(&*copy);
     for (const NamedCopy copy : renamed)
-      if (may_be_same_service(resource, copy->second)) copies.push_back(copy);
+      if (may_be_same_service(document, resource, copy->second)) copies.push_back(copy);
     const auto found = std::ranges::find_if(copies, [&](NamedCopy copy) {
       return conflicts_with_instance(plan, action, copy->second.node, copy->second.promoted);
     });

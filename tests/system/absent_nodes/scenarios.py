@@ -1,6 +1,6 @@
 """What the commands do while a node is absent and may still be running resources. The test follows each hint.
 
-usage: scenarios.py unmanaged|renamed|unclean|blocked_change
+usage: scenarios.py unmanaged|renamed|group|unclean|blocked_change
 """
 import re
 import subprocess
@@ -93,6 +93,22 @@ def renamed() -> None:
         wait_until("the suggested command lets the resource start", lambda: is_running(lab, "nodo1") or is_running(lab, "nodo3"))
 
 
+def group() -> None:
+    with Lab(nodes=3) as lab:
+        relevo(lab, "resource create address ocf:pacemaker:Dummy state=/run/address.state --group g --disabled")
+        relevo(lab, "resource create db ocf:pacemaker:Dummy state=/run/db.state --group g")
+        relevo(lab, f"constraint location g prefers {NODE2}")
+        relevo(lab, "resource enable address --wait")
+        relevo(lab, "resource unmanage g")
+        lab.lab("partition", "1,3:2")
+        hint = wait_until("the status shows the copy", lambda: hint_in(relevo(lab, "status").stdout, "resource refresh address"))
+        relevo(lab, "resource manage g")
+        lab.sh("nodo2", "rm", "/run/address.state")
+        relevo(lab, hint)
+        relevo(lab, "status wait 60")
+        expect([n for n in lab.nodes() if is_running(lab, n)] == ["nodo2"], "the suggested command confirms no other member of the group")
+
+
 def unclean() -> None:
     with Lab(nodes=3) as lab:
         for node in lab.nodes():
@@ -128,4 +144,4 @@ def blocked_change() -> None:
         expect(done.returncode == 1 and "has not been fenced" in done.stderr, f"the change is refused: {done.stderr.strip()}")
 
 
-main({one.__name__: one for one in (unmanaged, renamed, unclean, blocked_change)}[sys.argv[1]])
+main({one.__name__: one for one in (unmanaged, renamed, group, unclean, blocked_change)}[sys.argv[1]])

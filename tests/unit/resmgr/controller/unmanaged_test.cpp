@@ -1,4 +1,4 @@
-// Which unmanaged resources a node keeps when it is cut off. Most of these clusters have no fencing.
+// Clusters without fencing, in which a resource becomes unmanaged at about the time when its node is cut off.
 #include <catch2/catch.hpp>
 
 #include "tests/unit/resmgr/controller/test_cluster.hpp"
@@ -39,6 +39,14 @@ class WindowCluster : public TestCluster {
   void move_to_third_node(const std::string& resource) {
     add("constraints", fmt::format(R"(<rsc_location id="move-{0}" rsc="{0}" node="n3" score="INFINITY"/>)", resource));
     REQUIRE(holders(resource) == "n3");
+  }
+  void delete_third_resource() {
+    ApplyRequest request;
+    request.change.operations = {{cib::Verb::remove, "constraints", R"(<rsc_location id="l3"/>)"},
+                                 {cib::Verb::remove, "resources", R"(<primitive id="S3"/>)"}};
+    ask(1, std::move(request));
+    pass(1s);
+    REQUIRE(nodes[1].core.snapshot().cib.find(R"(<primitive id="S3")") == std::string::npos);
   }
   /// n3 takes its first step in the window when the other nodes can no longer hear it.
   void miss_opening() {
@@ -126,21 +134,28 @@ TEST_CASE_METHOD(WindowCluster,
   CHECK(holders("S3") == "n3");
 }
 
-TEST_CASE("a resource that is deleted in maintenance mode keeps running only with fencing") {
-  const bool has_fencing = GENERATE(false, true), shuts_down = GENERATE(false, true);
-  CAPTURE(has_fencing, shuts_down);
-  TestCluster cluster(3, {{"stonith-enabled", has_fencing ? "true" : "false"}});
-  cluster.ask(1, property("maintenance-mode", "true"));
-  ApplyRequest request;
-  request.change.operations = {{cib::Verb::remove, "constraints", R"(<rsc_location id="l3"/>)"},
-                               {cib::Verb::remove, "resources", R"(<primitive id="S3"/>)"}};
-  cluster.ask(1, std::move(request));
-  cluster.pass(1s);
-  REQUIRE(cluster.nodes[1].core.snapshot().cib.find(R"(<primitive id="S3")") == std::string::npos);
-  if (shuts_down)
-    cluster.input(3, ShutdownRequested{});
-  else
-    cluster.connect({{1, 2}, {3}});
-  cluster.pass(10s);
-  CHECK(cluster.holders("S3") == (has_fencing ? "n3" : ""));
+TEST_CASE_METHOD(WindowCluster, "a resource that is deleted in maintenance mode keeps running") {
+  const bool shuts_down = GENERATE(false, true);
+  CAPTURE(shuts_down);
+  ask(1, property("maintenance-mode", "true"));
+  delete_third_resource();
+  shuts_down ? input(3, ShutdownRequested{}) : isolate();
+  pass(10s);
+  CHECK(holders("S3") == "n3");
+}
+
+TEST_CASE_METHOD(WindowCluster, "a lost node's copy of a deleted resource is not forgotten after a refresh") {
+  ask(1, property("maintenance-mode", "true"));
+  delete_third_resource();
+  ask(1, CleanupRequest{"S3", "n3", true});
+  pass(1s);
+  isolate();
+  add("resources", R"(<primitive id="S3" class="ocf" provider="heartbeat" type="Dummy"/>)");
+  ask(1, property("maintenance-mode", "false"));
+  pass(20s);
+  CHECK(holders("S3") == "n3");
+  nodes[3].running.erase("S3");
+  ask(1, CleanupRequest{"S3", "n3", true});
+  pass(1s);
+  CHECK_FALSE(holders("S3").empty());
 }

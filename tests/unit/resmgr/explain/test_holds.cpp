@@ -35,6 +35,14 @@ std::string web_on_offline_node(const char* expected) {
              expected, web_history("start"));
 }
 
+/// Turns a copy of the history of `web` into that of the stopped resource `site`.
+void make_stopped_site(pugi::xml_node resource) {
+  resource.attribute("id") = "site";
+  resource.first_child().attribute("id") = "site_last_0";
+  resource.first_child().attribute("operation") = "stop";
+  resource.first_child().attribute("operation_key") = "site_stop_0";
+}
+
 Explanation explained(const cib::Document& document, const model::Holds& holds = {}, const char* resource = "web") {
   const auto run = run_scheduler(document, forecast::Conditions::of_cluster(here, holds, nullptr, {}, {}));
   REQUIRE(run);
@@ -79,11 +87,15 @@ TEST_CASE("holds: a resource that was renamed while it may be active on an absen
 
   // A node that has found `site` stopped while `web` was running has shown that they are different services.
   auto resources = document.section("status").last_child().child("lrm").child("lrm_resources");
-  auto site = resources.append_copy(resources.first_child());
-  site.attribute("id") = "site";
-  site.first_child().attribute("id") = "site_last_0";
-  site.first_child().attribute("operation") = "stop";
-  site.first_child().attribute("operation_key") = "site_stop_0";
+  make_stopped_site(resources.append_copy(resources.first_child()));
+  CHECK(explained(document, {}, "site").verdict.is(msg::explain::starts));
+}
+
+TEST_CASE("holds: a deleted resource on an absent node does not hold another that has run since") {
+  auto document = small_cib(dummy("site"), "", web_on_offline_node("down"));
+  const auto status = document.section("status");
+  status.first_child().remove_child("lrm");
+  make_stopped_site(status.first_child().append_copy(status.last_child().child("lrm")).first_child().first_child());
   CHECK(explained(document, {}, "site").verdict.is(msg::explain::starts));
 }
 
