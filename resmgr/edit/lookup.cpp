@@ -8,9 +8,11 @@
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/history/node_history.hpp"
 #include "resmgr/model/instance_name.hpp"
+#include "resmgr/model/unfencing_attributes.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -71,11 +73,15 @@ Agent agent_of(const pugi::xml_node& primitive) {
 }
 
 bool has_history(const cib::Document& document, std::string_view id) {
-  for (const auto& state : document.section("status").children("node_state"))
-    for (const auto resource : op_history::NodeHistory(state).resources()) {
-      const auto recorded = resource.id();
-      if (!recorded.empty() && (recorded == id || model::primitive_id(recorded) == id)) return true;
-    }
+  const auto matches = [id](std::string_view recorded) {
+    return !recorded.empty() && (recorded == id || model::primitive_id(recorded) == id);
+  };
+  for (const auto& state : document.section("status").children("node_state")) {
+    for (const auto resource : op_history::NodeHistory(state).resources())
+      if (matches(resource.id())) return true;
+    const auto erased = attributes::transient(document, xml::attribute_or(state, "id"), model::erased_history_attribute);
+    if (std::ranges::any_of(words(erased.value_or("")), matches)) return true;
+  }
   return false;
 }
 

@@ -74,20 +74,21 @@ void NodeTable::mark_absent(SharedCib& cib, NodeId node, Standing standing) cons
   RELEVO_ASSERT(standing != Standing::left, "node {} counts as stopped without evidence", node);
   auto& document = cib.document();
   const auto uuid = uuid_of(cib, node);
-  const bool was_lost = standing_of(cib, node) == Standing::lost;
+  // The node keeps these resources running, even if they are managed again later.
+  const auto unmanaged = level() >= recovery_level
+                             ? attributes::transient(document, uuid, model::unmanaged_resources_attribute)
+                             : std::nullopt;
+  // Once the node is absent, a missing history means that an administrator has confirmed the stop.
+  if (unmanaged && standing_of(cib, node) == Standing::member)
+    record_missing_histories(document, cib.history().node(uuid), uuid, *unmanaged);
   set_standing(document, uuid, name_of(node), standing);
   if (standing != Standing::lost) return;
   // Rule P8. Without fencing, only this list shows what a node in maintenance mode may keep running.
   const auto erased = attributes::transient(document, uuid, model::erased_history_attribute);
-  // The node keeps these resources running, even if they are managed again later.
-  const auto unmanaged = attributes::transient(document, uuid, model::unmanaged_resources_attribute);
   // Rule P5. A node that has rebooted knows of a migration to it only from its arrival records.
   clear_transient_except_arrivals(document, uuid);
   if (erased) attributes::set_transient(document, uuid, model::erased_history_attribute, *erased);
-  if (!unmanaged || level() < recovery_level) return;
-  attributes::set_transient(document, uuid, model::unmanaged_resources_attribute, *unmanaged);
-  // After the loss, a missing history means that an administrator has confirmed the stop.
-  if (!was_lost) record_missing_histories(document, cib.history().node(uuid), uuid, *unmanaged);
+  if (unmanaged) attributes::set_transient(document, uuid, model::unmanaged_resources_attribute, *unmanaged);
 }
 
 void NodeTable::mark_stopped(SharedCib& cib, NodeId node, Evidence evidence) const {

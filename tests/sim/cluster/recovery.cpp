@@ -236,7 +236,7 @@ bool World::run_named_command(Host& host, const std::vector<std::string>& comman
     count("named commands: stonith confirm");
     ++target->evidence.fence_attempts;
     may_discard_changes_ = may_discard_changes_ || (!scenario_.witness && (nodes_.size() == 2 || scenario_.arbiter));
-  } else if (begins_with("resource", "refresh", 4) && command[3].starts_with("node=")) {
+  } else if (begins_with("resource", "refresh", 5) && command[3].starts_with("node=")) {
     target = named(std::string_view(command[3]).substr(5));
     if (target == nullptr) return false;
     named_request = controller::CleanupRequest{command[2], target->name, true};

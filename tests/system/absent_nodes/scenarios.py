@@ -1,6 +1,6 @@
 """What the commands do while a node is absent and may still be running resources. The test follows each hint.
 
-usage: scenarios.py unmanaged|renamed|group|unclean|blocked_change
+usage: scenarios.py unmanaged|renamed|refreshed|group|unclean|blocked_change
 """
 import re
 import subprocess
@@ -93,6 +93,22 @@ def renamed() -> None:
         wait_until("the suggested command lets the resource start", lambda: is_running(lab, "nodo1") or is_running(lab, "nodo3"))
 
 
+def refreshed() -> None:
+    with Lab(nodes=3) as lab:
+        relevo(lab, "resource create db ocf:pacemaker:Dummy state=/run/db.state --disabled")
+        relevo(lab, f"constraint location db prefers {NODE2}")
+        relevo(lab, "resource enable db --wait")
+        relevo(lab, "property set maintenance-mode=true")
+        relevo(lab, "resource delete db --force")
+        relevo(lab, "resource refresh db --wait")
+        lab.lab("partition", "1,3:2")
+        wait_until("nodo2 is lost", lambda: relevo(lab, "crm_node -p").stdout.count("nodo") == 2)
+        relevo(lab, "status wait 60")
+        expect(is_running(lab, "nodo2"), "the deleted resource keeps running")
+        expect("db" in relevo(lab, f"crm node delete {NODE2}", check=False).stderr, "its copy prevents the deletion of the node")
+        expect(relevo(lab, f"resource refresh db node={NODE2} --strict", check=False).returncode == 0, "its stop can be confirmed")
+
+
 def group() -> None:
     with Lab(nodes=3) as lab:
         relevo(lab, "resource create address ocf:pacemaker:Dummy state=/run/address.state --group g --disabled")
@@ -144,4 +160,4 @@ def blocked_change() -> None:
         expect(done.returncode == 1 and "has not been fenced" in done.stderr, f"the change is refused: {done.stderr.strip()}")
 
 
-main({one.__name__: one for one in (unmanaged, renamed, group, unclean, blocked_change)}[sys.argv[1]])
+main({one.__name__: one for one in (unmanaged, renamed, refreshed, group, unclean, blocked_change)}[sys.argv[1]])

@@ -144,11 +144,18 @@ TEST_CASE_METHOD(WindowCluster, "a resource that is deleted in maintenance mode 
   CHECK(holders("S3") == "n3");
 }
 
-TEST_CASE_METHOD(WindowCluster, "a lost node's copy of a deleted resource is not forgotten after a refresh") {
+TEST_CASE_METHOD(WindowCluster, "an absent node's copy of a deleted resource is not forgotten after a refresh") {
+  const bool shuts_down = GENERATE(false, true);
+  CAPTURE(shuts_down);
   ask(1, property("maintenance-mode", "true"));
   delete_third_resource();
   ask(1, CleanupRequest{"S3", "n3", true});
   pass(1s);
+  if (shuts_down) {
+    input(3, ShutdownRequested{});
+    pass(5s);
+    REQUIRE(nodes[3].exited);
+  }
   isolate();
   add("resources", R"(<primitive id="S3" class="ocf" provider="heartbeat" type="Dummy"/>)");
   ask(1, property("maintenance-mode", "false"));
@@ -157,5 +164,16 @@ TEST_CASE_METHOD(WindowCluster, "a lost node's copy of a deleted resource is not
   nodes[3].running.erase("S3");
   ask(1, CleanupRequest{"S3", "n3", true});
   pass(1s);
+  CHECK_FALSE(holders("S3").empty());
+}
+
+TEST_CASE_METHOD(WindowCluster, "a stop that is confirmed during the process grace needs no second confirmation") {
+  set_meta("S3", "is-managed", "false");
+  disconnect(3);
+  nodes[3].running.erase("S3");
+  ask(1, CleanupRequest{"S3", "n3", true});
+  pass(10s);
+  set_meta("S3", "is-managed", "true");
+  pass(10s);
   CHECK_FALSE(holders("S3").empty());
 }
