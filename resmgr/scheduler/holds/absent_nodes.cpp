@@ -8,6 +8,7 @@
 #include <array>
 #include <map>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
 #include "common/base/text.hpp"
@@ -97,14 +98,19 @@ AbsentCopies copies_on_absent_nodes(const cib::Document& cib) {
 using NamedCopy = const AbsentCopies::value_type*;
 
 /// Returns the copies whose names the configuration no longer has. They may have been renamed.
+/// Of the copies that would hold the same actions, only the first is returned.
 std::vector<NamedCopy> copies_with_former_names(const AbsentCopies& copies, const Plan& plan) {
   std::set<std::string_view> configured;
   // Only the entries for instances have an agent.
   for (const PlannedResource& resource : plan.resources)
     if (!resource.is_orphan && !resource.type.empty()) configured.insert(resource.name);
   std::vector<NamedCopy> found;
-  for (const auto& copy : copies)
-    if (!configured.contains(copy.first) && !copy.second.is_fence_device) found.push_back(&copy);
+  std::set<std::tuple<std::string_view, AgentName, bool>> kinds;
+  for (const auto& named : copies) {
+    const auto& [name, copy] = named;
+    if (configured.contains(name) || copy.is_fence_device) continue;
+    if (kinds.emplace(copy.node, copy.agent, copy.promoted).second) found.push_back(&named);
+  }
   return found;
 }
 

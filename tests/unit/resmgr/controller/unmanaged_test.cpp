@@ -1,6 +1,7 @@
 // Clusters without fencing, in which a resource becomes unmanaged at about the time when its node is cut off.
 #include <catch2/catch.hpp>
 
+#include "tests/unit/resmgr/controller/alone.hpp"
 #include "tests/unit/resmgr/controller/test_cluster.hpp"
 
 using namespace relevo;
