@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/resource_admin/lookup.hpp"
 #include "cli/resource_admin/run_procedure.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
@@ -39,7 +40,7 @@ Status cleanup(const cib_admin::EditOptions& options, const CleanupRequest& requ
   auto session = session::Session::open(options);
   if (!session) return pass(session.error());
   // A deleted resource can be cleaned up as long as it has operation history.
-  if (!id.empty() && !edit::has_history(session->document(), id))
+  if (!id.empty() && !has_history(session->document(), id))
     if (auto found = edit::find_resource(session->document(), id); !found)
       return fail(ErrorKind::not_found, msg::pcs::cleanup_failed(id, found.error().reason));
   if (!node.empty()) {

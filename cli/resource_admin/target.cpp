@@ -38,7 +38,7 @@ tl::expected<session::Session, int> open_cib(const Target& target, Needs needs) 
   if (const auto resolved = edit::resolve_resource(document, id); !resolved)
     return tl::unexpected(pacemaker::report("crm_resource", resolved.error()));
   const bool known = id.empty() || edit::find_resource(document, id) ||
-                     (needs == Needs::optional_history && edit::has_history(document, id)) ||
+                     (needs == Needs::optional_history && has_history(document, id)) ||
                      (needs != Needs::optional_history && is_instance_name(*session, id));
   if (needs != Needs::nothing && !known) return tl::unexpected(report_not_found("Resource", id));
   return std::move(*session);

@@ -8,11 +8,7 @@
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/resource_view.hpp"
-#include "resmgr/history/node_history.hpp"
-#include "resmgr/model/instance_name.hpp"
-#include "resmgr/model/unfencing_attributes.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -70,19 +66,6 @@ std::vector<pugi::xml_node> primitives_in(const pugi::xml_node& resource) {
 Agent agent_of(const pugi::xml_node& primitive) {
   const cib::ResourceView view(primitive);
   return {std::string(view.agent_class()), std::string(view.provider()), std::string(view.type())};
-}
-
-bool has_history(const cib::Document& document, std::string_view id) {
-  const auto matches = [id](std::string_view recorded) {
-    return !recorded.empty() && (recorded == id || model::primitive_id(recorded) == id);
-  };
-  for (const auto& state : document.section("status").children("node_state")) {
-    for (const auto resource : op_history::NodeHistory(state).resources())
-      if (matches(resource.id())) return true;
-    const auto erased = attributes::transient(document, xml::attribute_or(state, "id"), model::erased_history_attribute);
-    if (std::ranges::any_of(words(erased.value_or("")), matches)) return true;
-  }
-  return false;
 }
 
 Result<pugi::xml_node> find_node(const cib::Document& document, const std::string& name) {

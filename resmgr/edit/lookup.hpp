@@ -26,9 +26,6 @@ Result<pugi::xml_node> find_resource(const cib::Document& document, const std::s
 [[nodiscard]] std::vector<pugi::xml_node> primitives_in(const pugi::xml_node& resource);
 /// Returns the agent of a primitive, which its template may name, or of a template.
 [[nodiscard]] Agent agent_of(const pugi::xml_node& primitive);
-/// Returns whether any node has operation history for this resource, or a record that a cleanup has erased it.
-/// A deleted resource can still have history, for example after a failed stop.
-[[nodiscard]] bool has_history(const cib::Document& document, std::string_view id);
 /// Returns the node element with this uname or ID. An unambiguous short name also matches: `node2` finds
 /// `node2.example.com`. Errors: not_found, `Node 'x' does not appear to exist in configuration`.
 Result<pugi::xml_node> find_node(const cib::Document& document, const std::string& name);
