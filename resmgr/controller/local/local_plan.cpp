@@ -169,8 +169,12 @@ Management read_management(const LocalView& view) {
     auto& is_managed = management.configured[std::string(instance.history_name)];
     is_managed = is_managed || cluster.resources[instance.resource].options.managed;
   }
-  for (const auto& history : cluster.histories)
-    if (history.node == node && history.response == scheduler::OnFail::block) management.blocked.emplace(history.name);
+  for (const auto& history : cluster.histories) {
+    if (history.node != node) continue;
+    // If a unique clone has become anonymous, its instances still run under names such as `A:1`.
+    management.configured.emplace(history.name, cluster.resources[history.resource].options.managed);
+    if (history.response == scheduler::OnFail::block) management.blocked.emplace(history.name);
+  }
   return management;
 }
 

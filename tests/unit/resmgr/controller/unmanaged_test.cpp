@@ -145,6 +145,26 @@ TEST_CASE_METHOD(WindowCluster, "a resource that is deleted in maintenance mode 
   CHECK(holders("S3") == "n3");
 }
 
+TEST_CASE_METHOD(WindowCluster, "an unmanaged clone keeps running after it has become anonymous") {
+  const bool shuts_down = GENERATE(false, true);
+  CAPTURE(shuts_down);
+  const auto configure_clone = [this](bool is_unique_and_managed) {
+    add("resources", fmt::format(R"(<clone id="C"><meta_attributes id="C-meta">
+        <nvpair id="C-unique" name="globally-unique" value="{0}"/><nvpair id="C-managed" name="is-managed" value="{0}"/>
+        </meta_attributes><primitive id="A" class="ocf" provider="heartbeat" type="Dummy"/></clone>)",
+                                 is_unique_and_managed));
+    pass(1s);
+  };
+  configure_clone(true);
+  auto instances = nodes[3].running;
+  instances.erase("S3");
+  REQUIRE(instances.size() == 1);
+  configure_clone(false);
+  shuts_down ? input(3, ShutdownRequested{}) : isolate();
+  pass(10s);
+  CHECK(nodes[3].running == instances);
+}
+
 TEST_CASE_METHOD(WindowCluster, "an absent node's copy of a deleted resource is not forgotten after a refresh") {
   const bool shuts_down = GENERATE(false, true);
   CAPTURE(shuts_down);
