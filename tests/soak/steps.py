@@ -41,7 +41,7 @@ STEPS = [
     Step("simulation.no_fencing", "{build}/tests/relevo_sim_cluster --hours 250 --jobs 2 1001", IDLE_TIME),
 
     Step("simulation.forecasts", "{build}/tests/relevo_sim_cluster --forecasts --jobs 2 1 1700", IDLE_TIME),
-    Step("simulation.removed_fixes", "python3 tests/sim/cluster/removed_fixes.py {build}", IDLE_TIME),
+    Step("simulation.removed_fixes", "python3 tests/sim/cluster/removed_fixes.py {build}", IDLE_TIME, limit_minutes=120),
 
     # chaos.py chooses a new seed for each run, and prints it.
     *parts("chaos.no_fencing", 3, f"{SYSTEM}/chaos/chaos.py --clusters 3,2a,5,2 --jobs 2 --rounds 60", 1),
