@@ -20,6 +20,8 @@ LIMIT_SECONDS = 60
 OBSERVE_SECONDS = 1.0
 # The same for the set-up and the reset, whose monitors are not observed.
 SETTLE_SECONDS = 0.3
+# Pacemaker 2.1.5 never recovers a resource whose monitor fails in the same second as its first success.
+FAILURE_DELAY_SECONDS = 1.0
 # The actions of ordered resources take this long, so that they overlap if a cluster ignores the order.
 ORDERED_ACTION_SECONDS = 0.05
 
@@ -137,6 +139,8 @@ class Cluster:
             self.sh(script, host)
 
     def perform(self, step: Step) -> Observation:
+        if step.awaits:
+            time.sleep(FAILURE_DELAY_SECONDS)
         since = time.time()
         command = self.sh(self.node_commands.get(step.command, step.command), step.host, check=False)
         if step.command in self.node_commands:

@@ -97,22 +97,11 @@ def print_steps(scenario: Scenario, steps: Sequence[tuple[Observation, Observati
             print(f"       {name} monitors: {', '.join(sorted(map(str, side.monitors))) or 'nothing'}")
 
 
-def play_until_pacemaker_settles(clusters: Clusters, scenario: Scenario) -> list[tuple[Observation, Observation]]:
-    """Pacemaker sometimes does not recover from a failed monitor, which leaves nothing to compare."""
-    try:
-        return clusters.play(scenario, scenario)
-    except AssertionError as error:
-        if not str(error).startswith("Pacemaker still runs actions"):
-            raise
-        print(f"     {scenario.name} runs again, because Pacemaker did not become idle", flush=True)
-        return clusters.play(scenario, scenario)
-
-
 def check_scenario(clusters: Clusters, scenario: Scenario, unseen: set[Known], verbose: bool) -> bool:
     """Prints the result of a scenario, and returns whether it passed. Removes the differences that occur from `unseen`."""
     started = time.monotonic()
     try:
-        steps = play_until_pacemaker_settles(clusters, scenario)
+        steps = clusters.play(scenario, scenario)
     except AssertionError as error:
         print(f"FAIL {scenario.name}: {error}", flush=True)
         return False

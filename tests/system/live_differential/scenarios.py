@@ -15,7 +15,7 @@ STOP_NODE = "(stop the cluster on this node)"
 class Step:
     command: str
     host: str = "nodo1"
-    awaits: str = ""  # a call that must occur before the cluster can count as idle
+    awaits: str = ""  # a failed monitor that must occur before the cluster can count as idle
 
 
 @dataclasses.dataclass(frozen=True)
