@@ -234,6 +234,7 @@ TEST_CASE("lease: an address that goes while it is renewed does not come back", 
     for (unsigned i = 0; i < 400 && returns == 0; ++i) {
       // This waits for a renewal of the last turn. A late one would take this turn's address away, and the one that
       // comes instead would be too young: the kernel tells birthdays apart by hundredths of a second.
+      net::remove_lease(state.path(), "vip");
       (void)net::write_lease(state.path(), "vip", record);
       (void)net::add_address(vip, "va");
       for (const auto added = kernel_tick_time(); kernel_tick_time() < added + 20ms;) ::usleep(5'000);
