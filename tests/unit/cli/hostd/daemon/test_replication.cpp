@@ -5,7 +5,7 @@
 #include <sys/socket.h>
 
 #include <algorithm>
-#include <list>
+#include <array>
 
 #include "common/io/fd.hpp"
 #include "common/io/sockaddr.hpp"
@@ -75,30 +75,41 @@ TEST_CASE("replication: hosts reconnect and update their entries after all of th
 TEST_CASE("replication: a host sends its own change to all of many hosts, and relays a merged change to some",
           "[hostd]") {
   io::Loop loop;
-  Neighbour sender(loop, "sender");
-  std::list<Neighbour> others;
-  for (int i = 0; i < 7; ++i) {
-    const auto name = "other" + std::to_string(i);
-    auto& other = others.emplace_back(loop, name);
-    other.book.put("host/sender", {{"key", sender.key}, {"address", ""}}, "sender");
-    other.start();
-    sender.book.put("host/" + name, other.entry(other.port()), "sender");
+  Neighbour sender(loop, "sender"), other(loop, "other");
+  const auto identity = hostd::Identity::load(other.identity_file());
+  REQUIRE(identity);
+  // The other hosts only record what they receive. Real ones would pass each change on, and hide a missing request.
+  hostd::Peers peers(loop, *identity);
+  std::array<std::string, 7> received;
+  std::vector<std::unique_ptr<io::TlsServer>> servers;
+  for (auto& text : received) {
+    const auto record = [&text](const std::string&, const json& arguments, const hostd::Responder& responder) {
+      text = arguments.dump();
+      responder.end({200, arguments});
+    };
+    auto server = io::TlsServer::listen(loop, *parse_ip("127.0.0.1", 0), {}, 10, [&peers, record](auto client) {
+      peers.receive(std::move(client), record, [](const auto&) { return true; });
+    });
+    REQUIRE(server);
+    (*server)->serve_web(io::make_http_service([](const auto&...) {}, {}), 9);
+    sender.book.put("host/other" + std::to_string(servers.size()), other.entry((*server)->port()), "sender");
+    servers.push_back(std::move(*server));
   }
-  sender.start();
-  bool has_started = false;
-  sender.host->replicator().after_initial_sync([&] { has_started = true; });
-  run_until(loop, [&] { return has_started; });
   const auto hosts_with = [&](const std::string& name) {
-    return std::ranges::count_if(
-        others, [&](const Neighbour& other) { return other.host->shared_data().store().get(name).is_object(); });
+    return std::ranges::count_if(received,
+                                 [&](const std::string& text) { return text.find(name) != std::string::npos; });
   };
+  sender.start();
+  run_until(loop, [&] { return hosts_with("other0") == 7; });
 
   sender.host->shared_data().write("session/ended/ana", {{"0123", 44200}});
   run_until(loop, [&] { return hosts_with("session/ended/ana") == 7; });
-  CHECK(hosts_with("session/ended/ana") == 7);
 
   sender.book.put("session/ended/eva", {{"4567", 44200}}, "absent");
   sender.host->shared_data().merge(sender.book.text());
   run_until(loop, [&] { return hosts_with("session/ended/eva") >= 4; });
-  CHECK(hosts_with("session/ended/eva") >= 4);
+  io::Timer late_requests(loop);
+  late_requests.after(500ms, [&loop] { loop.stop(); });
+  loop.run();
+  CHECK(hosts_with("session/ended/eva") == 4);
 }
