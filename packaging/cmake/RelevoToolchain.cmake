@@ -6,6 +6,14 @@ set(CMAKE_CXX_FLAGS_RELEASE "-O2 -g1")
 set(CMAKE_CXX_FLAGS_DEBUG "-O0 -g")
 # For `make demo`, `make test` and `make quick`. GCC compiles -Og as fast as -O0, and the result is fast enough for a cluster.
 set(CMAKE_CXX_FLAGS_QUICK "-Og")
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  # The speed of -Og comes mostly from inlining, so these passes are not worth their compile time.
+  # Keep the passes that propagate values. Without them, _FORTIFY_SOURCE reports overflows that cannot happen.
+  string(JOIN " " CMAKE_CXX_FLAGS_QUICK ${CMAKE_CXX_FLAGS_QUICK} -fstack-reuse=none -fno-lifetime-dse -fno-guess-branch-probability
+    -fno-ipa-profile -fno-ipa-reference -fno-ipa-reference-addressable -fno-tree-sink -fno-tree-slsr -fno-tree-ter
+    -fno-forward-propagate -fno-split-wide-types -fno-dce -fno-shrink-wrap -fno-compare-elim -fno-cprop-registers
+    -fno-combine-stack-adjustments -fno-reorder-blocks -fira-algorithm=priority)
+endif()
 
 add_compile_options("-fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=" -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion
   -Wold-style-cast -Wnon-virtual-dtor -Woverloaded-virtual -Wformat=2)
