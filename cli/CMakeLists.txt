@@ -7,7 +7,8 @@ relevo_program(relevo SOURCES main.cpp DEPS relevo_cli_commands_api relevo_cli_c
   relevo_cli_compat_pacemaker relevo_cli_compat_pacemaker_crm_mon relevo_cli_compat_pacemaker_crm_simulate
   relevo_cli_compat_pcs relevo_cli_import_keepalived relevo_cli_import_pacemaker relevo_cli_lab relevo_cli_support
   relevo_cli_commands_fencing relevo_cli_commands_metrics relevo_cli_compat_sbd relevo_cli_cluster_admin
-  relevo_cli_hostd_client relevo_cli_session relevo_cli_witness_admin relevo_common_base relevo_common_io relevo_common_version)
+  relevo_cli_hostd_client relevo_cli_session relevo_cli_witness_admin relevo_common_base relevo_common_io relevo_common_version
+  nlohmann_json::nlohmann_json)
 
 # The one list of these names: the program reads it, too.
 set(RELEVO_FIELD_NAMES

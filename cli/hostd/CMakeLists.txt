@@ -1,2 +1,2 @@
 relevo_program(relevo-hostd SOURCES main.cpp DEPS relevo_cli_hostd_api relevo_cli_hostd_daemon relevo_cli_hostd_helper
-  relevo_cli_hostd_metrics relevo_cli_hostd_pcsd relevo_common_args relevo_common_version)
+  relevo_cli_hostd_metrics relevo_cli_hostd_pcsd relevo_common_args relevo_common_version nlohmann_json::nlohmann_json)

@@ -4,4 +4,4 @@ relevo_library(cli_session SHELL DEPS relevo_cli_supervisor relevo_common_base r
   relevo_resmgr_edit relevo_resmgr_events_log relevo_resmgr_history relevo_resmgr_metadata relevo_resmgr_model
   relevo_resmgr_scheduler relevo_resmgr_status BZip2::BZip2
   relevo_common_config_edit relevo_common_sbd_io relevo_common_watchdog
-  relevo_resmgr_secrets_store relevo_resmgr_doctor relevo_resmgr_explain relevo_resmgr_procedure)
+  relevo_resmgr_secrets_store relevo_resmgr_doctor relevo_resmgr_explain relevo_resmgr_procedure nlohmann_json::nlohmann_json)

@@ -16,8 +16,9 @@ function(relevo_precompiled_headers name)
 endfunction()
 
 set(RELEVO_STANDARD_HEADERS ${CMAKE_CURRENT_LIST_DIR}/precompiled/standard.hpp)
+set(RELEVO_JSON_HEADERS ${CMAKE_CURRENT_LIST_DIR}/precompiled/json.hpp)
 relevo_precompiled_headers(standard ${RELEVO_STANDARD_HEADERS})
-relevo_precompiled_headers(json ${RELEVO_STANDARD_HEADERS} ${CMAKE_CURRENT_LIST_DIR}/precompiled/json.hpp)
+relevo_precompiled_headers(json ${RELEVO_STANDARD_HEADERS} ${RELEVO_JSON_HEADERS})
 
 # relevo_use_headers(target [name]): compiles a target with a set of precompiled headers.
 # The default is "json" if the target links JSON directly, and "standard" otherwise.

@@ -6,9 +6,13 @@ set(RELEVO_SUITE_OPTIONS $<$<CONFIG:Release>:-Og -g0>)
 if(RELEVO_SANITIZE)
   list(APPEND RELEVO_SUITE_OPTIONS -fno-sanitize=undefined)
 endif()
-relevo_precompiled_headers(tests ${RELEVO_STANDARD_HEADERS} <filesystem> <fstream> ${RELEVO_SUPPORT}/suite_tag.hpp)
-target_link_libraries(relevo_headers_tests PRIVATE Catch2::Catch2)
-target_compile_options(relevo_headers_tests PRIVATE ${RELEVO_SUITE_OPTIONS})
+set(suite_headers ${RELEVO_STANDARD_HEADERS} <filesystem> <fstream> ${RELEVO_SUPPORT}/suite_tag.hpp)
+relevo_precompiled_headers(tests ${suite_headers})
+relevo_precompiled_headers(json_tests ${suite_headers} ${RELEVO_JSON_HEADERS})
+foreach(target relevo_headers_tests relevo_headers_json_tests)
+  target_link_libraries(${target} PRIVATE Catch2::Catch2)
+  target_compile_options(${target} PRIVATE ${RELEVO_SUITE_OPTIONS})
+endforeach()
 
 add_library(relevo_empty_main OBJECT EXCLUDE_FROM_ALL ${RELEVO_SUPPORT}/empty_main.cpp)
 
@@ -48,6 +52,7 @@ endfunction()
 # The suites below tests/unit/GROUP or tests/GROUP share the program BUILD/tests/test_GROUP, and the tag [suite_<name>] selects one.
 # BUILD/suites/<name> has only this suite. `make quick` builds and runs that program.
 # The SOURCES are compiled together. SEPARATE lists further sources, whose local names conflict with theirs.
+# A suite that uses JSON compiles faster if DEPS names nlohmann_json::nlohmann_json, because the library is then precompiled.
 # PATHS defines the directories of the test, the sources and the build. The compiler cache cannot share such an object.
 function(relevo_test name)
   cmake_parse_arguments(ARG "PATHS" "" "SOURCES;SEPARATE;DEPS" ${ARGN})
@@ -58,7 +63,11 @@ function(relevo_test name)
   target_link_libraries(test_${name} PUBLIC ${ARG_DEPS} Catch2::Catch2WithMain)
   target_compile_options(test_${name} PRIVATE ${RELEVO_SUITE_OPTIONS})
   target_compile_definitions(test_${name} PRIVATE RELEVO_SUITE="${name}")
-  relevo_use_headers(test_${name} tests)
+  if(nlohmann_json::nlohmann_json IN_LIST ARG_DEPS)
+    relevo_use_headers(test_${name} json_tests)
+  else()
+    relevo_use_headers(test_${name} tests)
+  endif()
   if(NOT RELEVO_PRECOMPILE)
     target_compile_options(test_${name} PRIVATE -include ${RELEVO_SUPPORT}/suite_tag.hpp)
   endif()

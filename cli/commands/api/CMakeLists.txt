@@ -1,2 +1,2 @@
 relevo_library(cli_commands_api SHELL DEPS relevo_cli_hostd_client relevo_cli_hostd_schema relevo_cli_support relevo_common_base
-  relevo_common_io relevo_resmgr_client)
+  relevo_common_io relevo_resmgr_client nlohmann_json::nlohmann_json)

@@ -1,4 +1,5 @@
-relevo_test(lab_parts SOURCES test_topology.cpp test_faults.cpp test_dns.cpp test_probe.cpp DEPS relevo_cli_lab relevo_common_config)
+relevo_test(lab_parts SOURCES test_topology.cpp test_faults.cpp test_dns.cpp test_probe.cpp DEPS relevo_cli_lab relevo_common_config
+  nlohmann_json::nlohmann_json)
 relevo_test(cli_support SOURCES test_interrupt.cpp test_options.cpp test_restart_delay.cpp DEPS relevo_cli_commands_cluster relevo_cli_support)
 
 foreach(name IN ITEMS lab lab_devices keygen cluster demo systemd)

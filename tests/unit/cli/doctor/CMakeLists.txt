@@ -1,1 +1,1 @@
-relevo_test(unit_doctor_runner SOURCES test_runner.cpp DEPS relevo_cli_hostd_helper)
+relevo_test(unit_doctor_runner SOURCES test_runner.cpp DEPS relevo_cli_hostd_helper nlohmann_json::nlohmann_json)

@@ -1,1 +1,1 @@
-relevo_test(unit_witness_admin SOURCES test_witness_admin.cpp DEPS relevo_cli_witness_admin)
+relevo_test(unit_witness_admin SOURCES test_witness_admin.cpp DEPS relevo_cli_witness_admin nlohmann_json::nlohmann_json)

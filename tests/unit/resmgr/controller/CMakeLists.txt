@@ -10,8 +10,8 @@ relevo_test(controller_proofs SOURCES proofs_test.cpp two_nodes_test.cpp running
 relevo_test(controller_recovery SOURCES contrary_evidence_test.cpp lone_node_test.cpp repair_test.cpp storage_access_test.cpp
   DEPS relevo_resmgr_controller relevo_resmgr_forecast)
 relevo_test(resmgr_files SOURCES files_test.cpp DEPS relevo_resmgr_daemon)
-relevo_test(resmgr_scale SOURCES scale_test.cpp DEPS relevo_resmgr_daemon)
-relevo_test(resmgr_protocol SOURCES protocol_test.cpp DEPS relevo_resmgr_client)
+relevo_test(resmgr_scale SOURCES scale_test.cpp DEPS relevo_resmgr_daemon nlohmann_json::nlohmann_json)
+relevo_test(resmgr_protocol SOURCES protocol_test.cpp DEPS relevo_resmgr_client nlohmann_json::nlohmann_json)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(test_controller PRIVATE -Wno-maybe-uninitialized)
   target_compile_options(test_agent_requests PRIVATE -Wno-maybe-uninitialized)

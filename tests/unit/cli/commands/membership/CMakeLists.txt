@@ -1,1 +1,1 @@
-relevo_test(unit_membership_view SOURCES test_membership_view.cpp DEPS relevo_cli_commands_membership)
+relevo_test(unit_membership_view SOURCES test_membership_view.cpp DEPS relevo_cli_commands_membership nlohmann_json::nlohmann_json)

@@ -1,1 +1,1 @@
-relevo_test(unit_tools SOURCES test_cmap_text.cpp test_cpg_text.cpp DEPS relevo_cli_compat_corosync)
+relevo_test(unit_tools SOURCES test_cmap_text.cpp test_cpg_text.cpp DEPS relevo_cli_compat_corosync nlohmann_json::nlohmann_json)

@@ -1,1 +1,1 @@
-relevo_test(unit_hostd_metrics SOURCES test_render.cpp DEPS relevo_cli_hostd_metrics_render)
+relevo_test(unit_hostd_metrics SOURCES test_render.cpp DEPS relevo_cli_hostd_metrics_render nlohmann_json::nlohmann_json)
