@@ -87,7 +87,7 @@ programs: check-deps
 # Builds only what the demonstration runs. `make test` reuses it.
 demo: deps
 	@$(call configure,$(PRESET),build/$(PRESET))
-	@echo "Building the demonstration. The first build takes about five minutes on two cores."
+	@echo "Building the demonstration. The first build takes several minutes."
 	@$(NINJA) -C build/$(PRESET) -j$(JOBS) relevo_demo
 	@build/$(PRESET)/demo/bin/relevo demo
 
