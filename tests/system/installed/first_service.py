@@ -103,6 +103,8 @@ def test() -> None:
         vcenter.switch(vcenter.machine("nodo1"), True)
         wait_until("nodo1 has rejoined", lambda: "Online: [ nodo1" in guests.sh("nodo2", "relevo", "status"), 120, 1)
         expect(guests.sh("nodo1", "systemctl", "is-active", "nginx", check=False).strip() == "inactive", "nginx does not start at boot")
+        # A fence device moves back to nodo1, and doctor warns about a resource that is still starting.
+        guests.sh("nodo2", "relevo", "status", "wait", "60")
         for line in ("relevo status", "relevo doctor", "relevo fencing"):
             guests.type("nodo1", line)
         # The undo comes last, because it can remove the service.
