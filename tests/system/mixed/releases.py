@@ -12,7 +12,7 @@ import tempfile
 
 from labkit import BIN, Lab, run, wait_until
 from skips import need_shared, skip
-from testhosts import Bed
+from testhosts import QUICKLY, Bed
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 LEVELS = {"6fc7e33": 0, "00b17e40": 1, "d7ada0de": 1, "698a7f79": 1}  # the membership protocol level of each release, oldest first
@@ -176,5 +176,5 @@ def former_package(former):
     with open(f"{source}/debian/changelog", "w", encoding="utf-8") as file:
         file.write(f"relevo (0.1.0~{former.name}) unstable; urgency=medium\n\n  * Former release.\n\n"
                    " -- Relevo developers <relevo@example.org>  Mon, 21 Dec 2026 02:52:00 +0000\n")
-    run("dpkg-buildpackage", "-b", "-us", "-uc", cwd=source, timeout=300, env={**os.environ, "DEB_BUILD_OPTIONS": "noautodbgsym"})
+    run("env", *QUICKLY.split(), "dpkg-buildpackage", "-b", "-us", "-uc", cwd=source, timeout=900)
     return glob.glob(f"{former.top}/package/relevo_*.deb")[0]
