@@ -8,7 +8,7 @@ set(CMAKE_CXX_FLAGS_DEBUG "-O0 -g")
 set(CMAKE_CXX_FLAGS_QUICK "-Og")
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # The speed of -Og comes mostly from inlining, so these passes are not worth their compile time.
-  # Keep the passes that propagate values. Without them, _FORTIFY_SOURCE reports overflows that cannot happen.
+  # Keep -ftree-fre and -ftree-copy-prop. Without them, _FORTIFY_SOURCE reports overflows that cannot happen.
   string(JOIN " " CMAKE_CXX_FLAGS_QUICK ${CMAKE_CXX_FLAGS_QUICK} -fstack-reuse=none -fno-lifetime-dse -fno-guess-branch-probability
     -fno-ipa-profile -fno-ipa-reference -fno-ipa-reference-addressable -fno-tree-sink -fno-tree-slsr -fno-tree-ter
     -fno-forward-propagate -fno-split-wide-types -fno-dce -fno-shrink-wrap -fno-compare-elim -fno-cprop-registers
