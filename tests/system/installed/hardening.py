@@ -61,7 +61,7 @@ def check_compile_commands(build: Path) -> list[str]:
     for entry in json.loads((build / "compile_commands.json").read_text(encoding="utf-8")):
         words = shlex.split(entry["command"])
         target = words[words.index("-o") + 1]
-        if target.startswith("tests/") or re.search(r"/relevo_(empty_main|headers_tests)\.dir/", target):
+        if target.startswith("tests/") or re.search(r"/relevo_(empty_main|headers_\w*tests)\.dir/", target):
             continue
         for kind, good in (("-O", "-O[23]"), ("-[DU]_FORTIFY_SOURCE", "-D_FORTIFY_SOURCE=[23]"), ("-f(no-)?stack-protector", "-fstack-protector-(strong|all)")):
             last = ["nothing", *(word for word in words if re.match(kind, word))][-1]
