@@ -93,18 +93,35 @@ def exempt_address_stays() -> None:
                "the fail count stays at zero when the lease guard removes an address before its stop")
 
 
+def address_survives_crash(lab: Lab, owner: str, *programs: str) -> bool:
+    with Ownership(lab) as ownership:
+        for pid in [lab.pid_of(owner, program) for program in programs]:
+            os.kill(pid, signal.SIGKILL)
+        time.sleep(6)
+        return {event[1:] for event in ownership.events} == {(owner, True)}
+
+
+def stops_without_quorum(lab: Lab, node: str) -> int:
+    log: str = lab.sh(node, "cat", "/var/log/relevo/resmgrd.log")
+    return log.count("stopping every resource on this node: no quorum")
+
+
 def restart_within_grace() -> None:
     with Lab(nodes=3, vip=f"{VIP}/16") as lab:
         owner = lab.wait_one_owner()
         lab.sh(owner, "pcs", "cluster", "config", "update", "totem", "token=20000")
         time.sleep(2)
-        with Ownership(lab) as ownership:
-            for programs in (["relevo-membershipd"], ["relevo-resmgrd", "relevo-membershipd"]):
-                for pid in [lab.pid_of(owner, program) for program in programs]:
-                    os.kill(pid, signal.SIGKILL)
-                time.sleep(6)
-            expect({event[1:] for event in ownership.events} == {(owner, True)},
-                   "the address stays through restarts of the daemons within the grace period")
+        expect(address_survives_crash(lab, owner, "relevo-membershipd"),
+               "the address stays through a restart of the membership daemon within the grace period")
+        # A restarted resource manager has no grace period, and stops its resources after 200 ms without quorum. A rejoin
+        # rarely takes that long, unless the node last joined less than 10 s ago. Such a run says nothing about the guard.
+        for _ in range(3):
+            time.sleep(5)
+            earlier_stops = stops_without_quorum(lab, owner)
+            has_survived = address_survives_crash(lab, owner, "relevo-resmgrd", "relevo-membershipd")
+            if stops_without_quorum(lab, owner) == earlier_stops:
+                break
+        expect(has_survived, "the address stays through a restart of both daemons if the node rejoins promptly")
 
 
 def test() -> None:
