@@ -150,6 +150,8 @@ struct Answer {
 /// The text of a pong that follows the first sign: the daemon sees by itself whether its signs are read, so none has to
 /// be given in return. Each of those would wake it up.
 constexpr std::string_view reading_will_do = "reading-will-do";
+/// The text of a pong which says that a running peer has lost this node. It precedes the resulting membership change.
+constexpr std::string_view dropped_by_peer = "dropped-by-peer";
 /// Between two signs of the daemon, at most.
 constexpr Duration sign_interval = std::chrono::milliseconds(200);
 /// A program's first ping may bring along the descriptor of a timer that wakes it up when a sign is missing. The daemon

@@ -84,6 +84,7 @@ struct Client::Impl : std::enable_shared_from_this<Client::Impl> {
 
   void on_pong(const ipc::NumberedRequest& pong) {
     if (pong.number != 0) return answer_one(pings, pong.number);
+    if (pong.text == ipc::dropped_by_peer) return tell(handlers.on_dropped_by_peer);
     if (pong.text == ipc::reading_will_do) owes_signs = false;
     const auto longest = ipc::parse_heartbeat_timeout(pong.text);
     if (!longest) return;

@@ -53,6 +53,9 @@ struct Handlers {
   std::function<void(BytesView state)> on_watchdog{};
   /// Receives the signs of life of the nodes given to Client::watch_nodes().
   std::function<void(const SignOfLife&)> on_sign_of_life{};
+  /// A running peer has lost this node, for example during a pause. The call precedes the resulting configuration, and
+  /// requires Client::keep_watch().
+  std::function<void()> on_dropped_by_peer{};
 };
 
 /// A member of a group, wherever it runs.

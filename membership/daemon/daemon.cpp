@@ -139,6 +139,7 @@ void Daemon::perform_step(stack::Output output, Instant now) {
   for (auto& packet : output.watchdog_packets) watchdog_packets_.push_back(std::move(packet));
   // A node is lost just when a ring number is written, and a slow disk must not hide that it is still running.
   for (const auto& sign : output.signs) sessions_->deliver(sign, now);
+  if (output.is_dropped_by_peer) sessions_->report_drop_by_peer();
   for (const auto& path : output.silent_paths) neighbors_.resolve({path.local, path.remote});
   // Only a quorum device uses the answer.
   if (!output.silent_paths.empty() && setup_.config.quorum.device.configured) carrier_.start(setup_.addresses.at(setup_.self));

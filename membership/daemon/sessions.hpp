@@ -64,6 +64,8 @@ class Sessions {
   void deliver(const stack::ClientEvent& event);
   /// Sends a sign of life to the clients that watch its node. Its age counts from `now`.
   void deliver(const SignOfLife& sign, Instant now);
+  /// Tells the monitored clients that a running peer has lost this node.
+  void report_drop_by_peer();
   /// After the ring has moved: offers what it could not take before, answers the pings that waited for a ring.
   void retry();
   /// Who may connect from now on; who is connected stays.

@@ -61,6 +61,12 @@ void Sessions::check_heartbeats() {
   life_->set(signs_given_ + heartbeat_interval() * 9 / 8);
 }
 
+void Sessions::report_drop_by_peer() {
+  const auto frame = ipc::encode(ipc::NumberedRequest{0, std::string(ipc::dropped_by_peer)});
+  for (const auto& [id, session] : sessions_)
+    if (session->silence) send(id, ipc::MembershipFrame::pong, frame);
+}
+
 /// Returns the heartbeat interval. Two heartbeats may be late before a client treats the daemon as dead.
 Duration Sessions::heartbeat_interval() const { return std::min(ipc::sign_interval, hooks_.patience() * 2 / 5); }
 

@@ -71,7 +71,10 @@ void Links::Impl::on_heartbeat(Peer& peer, Path& path, const Heartbeat& heartbea
   // later. Both must know at once, or what runs on one of them is started elsewhere while it still runs here. What was
   // overtaken on its way says nothing: each end would take the other down for ever.
   const bool is_newest = static_cast<std::int32_t>(heartbeat.number - path.peer_heartbeat) > 0;
-  if (is_newest && path.up && path.peer_has_it && !heartbeat.up) path_down(peer, path, now, true);
+  if (is_newest && path.up && path.peer_has_it && !heartbeat.up) {
+    path_down(peer, path, now, true);
+    out.is_dropped_by_peer = !peer.up;
+  }
   if (is_newest) {
     path.peer_has_it = heartbeat.up;
     path.peer_heartbeat = heartbeat.number;

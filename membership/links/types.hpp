@@ -101,6 +101,7 @@ struct Output {
   Notes notes;
   bool beat = false;  ///< regular heartbeats are among the sends
   std::optional<Heard> heard;
+  bool is_dropped_by_peer = false;  ///< a peer is down because it has reported the loss of the last path, so it is running
 };
 
 /// Numbers since the start. Drops by reason are kept apart, see Links::drops().

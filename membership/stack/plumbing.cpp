@@ -19,6 +19,7 @@ void Stack::Impl::take(links::Output output, Instant now) {
   std::move(output.hosts.begin(), output.hosts.end(), std::back_inserter(out.hosts));
   std::move(output.silent.begin(), output.silent.end(), std::back_inserter(out.silent_paths));
   append(out.notes, output.notes);
+  out.is_dropped_by_peer = out.is_dropped_by_peer || output.is_dropped_by_peer;
   if (const auto& heard = output.heard) life.on_frame(heard->node, heard->incarnation, heard->heartbeat, now);
   for (auto& event : output.events) {
     stirred = stirred || !std::holds_alternative<links::Received>(event);

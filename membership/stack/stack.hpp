@@ -195,6 +195,8 @@ struct Output {
   witness::Output witness{};
   /// The last requests for a witness that was removed or replaced. The stack does not need their answers.
   std::optional<std::pair<config::WitnessConfig, witness::Closing>> closed_witness{};
+  /// A running peer has reported that it has lost this node. The clients must learn that before `events`.
+  bool is_dropped_by_peer = false;
 };
 
 // ---- status -------------------------------------------------------------------------------------------------

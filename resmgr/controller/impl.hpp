@@ -64,6 +64,7 @@ struct Controller::Impl {
   void on(groups::GroupMessage&&, Turn&);
   void on(PingAnswered&&, Turn&);
   void on(QuorumKept&&, Turn&);
+  void on(DroppedByPeer&&, Turn&);
   void on(Tenure&& input, Turn&) { lone_tenure.on_tenure(input.value); }
   void on(ClusterCarrier&& input, Turn&) { has_carrier = input.is_up; }
   void on(SignOfLife&&, Turn&);

@@ -87,6 +87,8 @@ void Controller::Impl::on(QuorumKept&&, Turn&) {
   if (!sync.was_synced()) replica.restore_departures(departures, /*has_kept_quorum=*/true);
 }
 
+void Controller::Impl::on(DroppedByPeer&&, Turn& turn) { leader.on_dropped_by_peer(turn.now); }
+
 void Controller::Impl::on(QuorumView&& input, Turn& turn) {
   divergence.on_membership_change();
   lone_tenure.on_quorum_change();

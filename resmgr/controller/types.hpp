@@ -135,6 +135,8 @@ struct MembershipLost {
 struct PingAnswered {};
 /// The membership daemon has not lost quorum in its current Totem ring. It reports that after Connected.
 struct QuorumKept {};
+/// A running peer has lost this node, and may have taken over its resources. The membership change follows.
+struct DroppedByPeer {};
 /// Names the period in which this node has been alone, and its peer cannot have had quorum. It follows each QuorumView.
 struct Tenure {
   std::uint64_t value = 0;  ///< 0 if nothing proves such a period
@@ -230,7 +232,8 @@ struct ClientRequest {
 using Input = std::variant<Tick, Started, Connected, MembershipLost, Configuration, QuorumView, groups::GroupView,
                            groups::GroupMessage, PingAnswered, executor::OperationResult, Stored, ClientRequest,
                            ClientGone, ShutdownRequested, LinksUp, AlertTrouble, FailureGrace, watchdog::State,
-                           WatchdogAnswer, QuorumKept, Tenure, ClusterCarrier, SignOfLife, ResourceRecorded>;
+                           WatchdogAnswer, QuorumKept, Tenure, ClusterCarrier, SignOfLife, ResourceRecorded,
+                           DroppedByPeer>;
 
 // ---- what goes out, performed top to bottom
 

@@ -89,6 +89,7 @@ membership::Handlers Daemon::handlers() {
     feed(quorum);
   };
   h.on_sign_of_life = [this](const SignOfLife& sign) { feed(sign); };
+  h.on_dropped_by_peer = [this] { feed(controller::DroppedByPeer{}); };
   h.on_group = [this](const groups::GroupView& view) { feed(view); };
   h.on_message = [this](const groups::GroupMessage& message) {
     if (message.group == departure_group) is_departure_unconfirmed_ = false;

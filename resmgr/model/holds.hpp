@@ -28,8 +28,8 @@ struct Holds {
   std::set<std::string> nodes_being_fenced{};
   /// The resources whose start or promotion the nodes have just refused, because it would exceed an instance limit.
   std::set<std::string> refused_resources{};
-  /// A node that the DC lost while the DC itself was paused, or an empty string. That node may have taken over any
-  /// resource.
+  /// A node that the DC lost while the DC itself was paused or unreachable, or an empty string. That node may have
+  /// taken over any resource.
   std::string lost_during_pause{};
   /// The absent nodes that may have had quorum until a moment ago. They may run any resource, whatever their history
   /// says.

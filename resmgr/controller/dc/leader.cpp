@@ -155,7 +155,10 @@ void Leader::on_departure(const Replica& replica, NodeId node, Standing standing
     absent = {now, standing, false, false};
   absent.standing = standing;
   absent.has_grace = absent.has_grace || grace_applies(grace_, replica);
-  absent.unseen = standing == Standing::lost && woke_ && now < *woke_ + found_again_within;
+  const auto is_recent = [now](const std::optional<Instant>& time) { return time && now < *time + found_again_within; };
+  // If other nodes remain, they have lost the same peer. That peer is then the isolated one, and the guard time applies.
+  const bool is_left_alone = is_recent(dropped_at_) && replica.ring().members.size() == 1;
+  absent.unseen = standing == Standing::lost && (is_recent(woke_) || is_left_alone);
 }
 
 void Leader::on_quorum(const Replica& replica, bool regained, Instant now) {

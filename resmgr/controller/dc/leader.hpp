@@ -39,6 +39,8 @@ class Leader {
   void set_grace(const FailureGrace& grace) { grace_ = grace; }
   /// This process did not run since `last_step`. The others have given its node up, and for a moment it takes them for lost.
   void on_pause(const Replica& replica, Instant last_step, Instant now);
+  /// A running peer has lost this node. This also reveals a pause that was too short for on_pause().
+  void on_dropped_by_peer(Instant now) { dropped_at_ = now; }
   /// The grace of a vanished process is over.
   void on_declared_lost(NodeId node);
   /// Something that may need another plan.
@@ -91,7 +93,7 @@ class Leader {
     Standing standing = Standing::lost;
     bool told = false;   ///< NodeLost was sent
     bool lease = false;  ///< lost long after its process: its addresses may outlive it
-    bool unseen = false;  ///< lost while this process did not run: it may live, and have taken everything over
+    bool unseen = false;  ///< it may have lost this node first, and have taken over its resources
     bool has_grace = false;   ///< a grace period applied when it went: it counts on that, whatever is changed since
     bool full_grace = false;  ///< the time that the membership took to notice its loss does not count
   };
@@ -152,7 +154,7 @@ class Leader {
   std::chrono::seconds utc_offset_{0};
   bool fired_ = false;  ///< something was sent since the last plan: its end calls for one more look
   Instant arrived_;     ///< since then it knows how the others go
-  std::optional<Instant> woke_;
+  std::optional<Instant> woke_, dropped_at_;
   std::map<NodeId, Absent> absent_;
   UnobservedNodes unobserved_;
   std::set<std::string> guarded_before_, unobserved_before_;

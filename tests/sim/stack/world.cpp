@@ -160,6 +160,7 @@ stack::Output World::ask(std::uint32_t node, const stack::Input& in) {
 /// As the daemon does it: the disk, the packets, what clients hear.
 void World::perform(std::uint32_t node, stack::Output output) {
   perform_witness(node, output.witness);
+  if (output.is_dropped_by_peer && observer_ != nullptr) observer_->on_dropped_by_peer(node);
   auto& gate = hosts_.at(node).gate;
   const bool waits = gate.is_busy() || must_wait(node, output);
   if (hosts_.at(node).stack != nullptr) emit(node, waits ? gate.keep(std::move(output)) : std::move(output));

@@ -62,6 +62,7 @@ class Observer {
   /// How a change of the configuration went on a node: applied, taken over, aborted, must leave.
   virtual void on_reload(std::uint32_t, std::string_view) {}
   virtual void on_hold(std::uint32_t, VoteChecker::Verdict) {}
+  virtual void on_dropped_by_peer(std::uint32_t) {}
 };
 
 class World : private seal::Random {

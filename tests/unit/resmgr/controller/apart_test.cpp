@@ -53,6 +53,27 @@ TEST_CASE("peer loss: after a pause, a node stops a failed resource and waits on
   CHECK(obey(node) == "start VIP");
 }
 
+TEST_CASE("peer loss: a node that its peer has dropped waits one second, although it has noticed no pause",
+          "[controller]") {
+  auto node = holder();
+  node.feed(DroppedByPeer{});
+  lose_other(node);
+  lose_address(node);
+  node.pass(900ms);
+  CHECK(obey(node) == "stop VIP");
+  node.pass(200ms);
+  CHECK(obey(node) == "start VIP");
+}
+
+TEST_CASE("peer loss: an earlier drop by the peer does not delay the recovery after a real failure", "[controller]") {
+  auto node = holder();
+  node.feed(DroppedByPeer{});
+  node.pass(1100ms);
+  lose_other(node);
+  lose_address(node);
+  CHECK(obey(node) == "stop VIP, start VIP");
+}
+
 TEST_CASE("peer loss: a node that was not paused restarts its own failed resource immediately", "[controller]") {
   auto node = holder();
   lose_other(node);
