@@ -1,5 +1,5 @@
 relevo_test(controller SOURCES messages_test.cpp history_test.cpp sync_test.cpp replica_test.cpp disks_test.cpp config_ancestry_test.cpp controller_test.cpp leaving_test.cpp link_state_test.cpp delay_test.cpp fence_test.cpp record_events_test.cpp
-  safe_fencing_test.cpp limits_test.cpp erased_history_test.cpp
+  safe_fencing_test.cpp limits_test.cpp erased_history_test.cpp apart_test.cpp
   SEPARATE fences_test.cpp
   DEPS relevo_resmgr_controller)
 relevo_test(agent_requests SOURCES agent_requests_test.cpp DEPS relevo_resmgr_controller)
