@@ -12,6 +12,8 @@ void Controller::Impl::on(Connected&& input, Turn& turn) {
   replica.set_cluster_name(input.cluster_name);
   replica.set_node_list(input.nodes);
   if (!membership.on_connected(input, replica, turn)) return;
+  // The membership daemon has hung or restarted, and could not report DroppedByPeer without a connection.
+  if (membership.was_lost()) leader.on_dropped_by_peer(turn.now);
   fencing.set_self(membership.me(), instance);
   power_checks.set_self(membership.me().node, instance);
   unmanaged.invalidate();  // the last search may have been made before this node knew its name

@@ -128,11 +128,13 @@ void Leader::reset(const Replica& replica, bool newcomer, Instant now) {
     const bool leases = replica.is_orphaned(node);
     // A host in the ring of which nothing is known may have lost its resource manager a moment ago.
     const bool unknown = newcomer && replica.is_in_ring(node) && !has_standing(replica.cib(), replica.uuid_of(node));
+    // A process that has reconnected sees no departure, and learns only here that the node is lost.
+    const bool unseen = stands == Standing::lost && may_have_been_dropped(replica, now);
     if (member) unobserved_.forget(node);
     if (member || (stands == Standing::left && !unknown))
       absent_.erase(node);
     else if (known == absent_.end() || (stands == Standing::process_gone && known->second.standing != stands))
-      absent_[node] = {now, stands, false, leases, false, grace_applies(grace_, replica), newcomer};
+      absent_[node] = {now, stands, false, leases, unseen, grace_applies(grace_, replica), newcomer};
     else
       known->second.told = false;
   }
@@ -155,10 +157,17 @@ void Leader::on_departure(const Replica& replica, NodeId node, Standing standing
     absent = {now, standing, false, false};
   absent.standing = standing;
   absent.has_grace = absent.has_grace || grace_applies(grace_, replica);
+  absent.unseen = standing == Standing::lost && may_have_been_dropped(replica, now);
+}
+
+/// Returns whether a node that is lost at `now` may be running, and may have lost this node first.
+bool Leader::may_have_been_dropped(const Replica& replica, Instant now) const {
   const auto is_recent = [now](const std::optional<Instant>& time) { return time && now < *time + found_again_within; };
-  // If other nodes remain, they have lost the same peer. That peer is then the isolated one, and the guard time applies.
-  const bool is_left_alone = is_recent(dropped_at_) && replica.ring().members.size() == 1;
-  absent.unseen = standing == Standing::lost && (is_recent(woke_) || is_left_alone);
+  if (is_recent(woke_)) return true;
+  // With fencing, nothing starts before the fence, and a wait on only one side could cancel out a fence delay.
+  if (!is_recent(dropped_at_) || replica.is_fencing_enabled()) return false;
+  // If other nodes remain, the lost node is the isolated one. It stops its resources within the guard time, if any.
+  return replica.ring().members.size() == 1 || replica.guard_time() == Duration::zero();
 }
 
 void Leader::on_quorum(const Replica& replica, bool regained, Instant now) {

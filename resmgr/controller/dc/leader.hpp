@@ -39,7 +39,7 @@ class Leader {
   void set_grace(const FailureGrace& grace) { grace_ = grace; }
   /// This process did not run since `last_step`. The others have given its node up, and for a moment it takes them for lost.
   void on_pause(const Replica& replica, Instant last_step, Instant now);
-  /// A running peer has lost this node. This also reveals a pause that was too short for on_pause().
+  /// A running peer has lost this node, or may have. This also covers a pause that is too short for on_pause().
   void on_dropped_by_peer(Instant now) { dropped_at_ = now; }
   /// The grace of a vanished process is over.
   void on_declared_lost(NodeId node);
@@ -97,6 +97,7 @@ class Leader {
     bool has_grace = false;   ///< a grace period applied when it went: it counts on that, whatever is changed since
     bool full_grace = false;  ///< the time that the membership took to notice its loss does not count
   };
+  [[nodiscard]] bool may_have_been_dropped(const Replica& replica, Instant now) const;
   [[nodiscard]] bool has_grace(const Replica& replica, const Absent& absent) const;
   [[nodiscard]] Duration patience(const Replica& replica, const Absent& absent) const;
   /// Attempts to fence a node that failed one after the other.

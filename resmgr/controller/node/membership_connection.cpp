@@ -33,6 +33,7 @@ bool MembershipConnection::on_connected(const Connected& input, const Replica& r
 
 void MembershipConnection::on_lost() {
   is_connected_ = is_joined_ = has_sent_hello_ = false;
+  was_lost_ = true;
   members_.clear();
 }
 

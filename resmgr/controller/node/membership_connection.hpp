@@ -42,6 +42,8 @@ class MembershipConnection {
 
   /// Returns whether the membership daemon is reachable.
   [[nodiscard]] bool is_connected() const { return is_connected_; }
+  /// Returns whether this process has ever lost a connection.
+  [[nodiscard]] bool was_lost() const { return was_lost_; }
   /// Returns whether this process has asked to join the group and has not left it since.
   [[nodiscard]] bool is_joined() const { return is_joined_; }
   /// Returns whether this process has sent a Hello since it joined. From then on it must multicast each local result,
@@ -61,6 +63,7 @@ class MembershipConnection {
   static constexpr Duration longest_rejoin_delay = std::chrono::minutes(5);
 
   bool is_connected_ = false;
+  bool was_lost_ = false;
   bool is_joined_ = false;
   bool has_sent_hello_ = false;
   NodeId self_;

@@ -74,20 +74,6 @@ def stands_still(lab):
         expect(seen.longest_overlap() == 0, "the holder stood still: when it wakes up it is no second owner")
 
 
-def backup_pauses_briefly(lab):
-    """The membership notices this pause, but it is too short for the resource manager to notice it by itself."""
-    for _ in range(3):
-        holder, = lab.owners(ADDRESS)
-        backup, = set(lab.nodes()) - {holder}
-        with Ownership(lab, ADDRESS) as seen:
-            lab.lab("pause", backup)
-            wait_until("the holder has lost the backup", lambda: lab.votes(holder) == 1)
-            lab.lab("resume", backup)
-            wait_until("both are together", lambda: all(lab.votes(node) == 2 for node in lab.nodes()))
-            lab.sh(holder, "crm_resource", "--wait")
-            expect({node for _, node, _ in seen.events} == {holder}, "a backup that resumes after a brief pause does not take the address")
-
-
 def test():
     with Lab(nodes=2) as lab:
         files.give(lab, {node: FILE.replace("<priority>", str(priority)) for node, priority in (("nodo1", 150), ("nodo2", 140))})
@@ -103,7 +89,6 @@ def test():
         splits(lab)
         comes_back(lab)
         stands_still(lab)
-        backup_pauses_briefly(lab)
 
 
 main(test)

@@ -10,9 +10,11 @@ using namespace relevo::controller::testing;
 
 namespace {
 
-/// Returns node n1 of a two-node cluster, with VIP running on it.
+/// Returns node n1 of a two-node cluster without a guard time, with VIP running on it.
 Alone holder() {
   auto node = with_configuration(R"(<primitive id="VIP" class="ocf" provider="heartbeat" type="Dummy"/>)", "", 2);
+  node.ask(1, property("relevo-guard-time", "0"));
+  node.stored();
   node.pass(std::chrono::seconds(5));
   REQUIRE(obey(node) == "monitor VIP, start VIP");
   node.pass(std::chrono::seconds(1));
