@@ -129,7 +129,7 @@ void Leader::reset(const Replica& replica, bool newcomer, Instant now) {
     // A host in the ring of which nothing is known may have lost its resource manager a moment ago.
     const bool unknown = newcomer && replica.is_in_ring(node) && !has_standing(replica.cib(), replica.uuid_of(node));
     // A process that has reconnected sees no departure, and learns only here that the node is lost.
-    const bool unseen = stands == Standing::lost && may_have_been_dropped(replica, now);
+    const bool unseen = stands == Standing::lost && !replica.is_fencing_enabled() && may_have_been_dropped(replica, now);
     if (member) unobserved_.forget(node);
     if (member || (stands == Standing::left && !unknown))
       absent_.erase(node);
@@ -166,7 +166,7 @@ bool Leader::may_have_been_dropped(const Replica& replica, Instant now) const {
   if (is_recent(woke_)) return true;
   // With fencing, nothing starts before the fence, and a wait on only one side could cancel out a fence delay.
   if (!is_recent(dropped_at_) || replica.is_fencing_enabled()) return false;
-  // If other nodes remain, the lost node is the isolated one. It stops its resources within the guard time, if any.
+  // If other nodes remain, a guard time normally covers the rejoin, and a lasting failure is recovered sooner.
   return replica.ring().members.size() == 1 || replica.guard_time() == Duration::zero();
 }
 

@@ -2,6 +2,7 @@
 
 An imported cluster has no guard time, and these pauses are too short for a resource manager to notice them by itself.
 """
+import contextlib
 import os
 import signal
 import time
@@ -59,7 +60,8 @@ def pause_backups(lab: Lab, programs: tuple[str, ...], extra_seconds: float = 0)
         time.sleep(extra_seconds)
     finally:
         for pid in pids:
-            os.kill(pid, signal.SIGCONT)
+            with contextlib.suppress(ProcessLookupError):  # on an overloaded machine, the supervisor may have replaced it
+                os.kill(pid, signal.SIGCONT)
 
 
 def test() -> None:

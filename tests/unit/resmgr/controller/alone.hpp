@@ -163,7 +163,7 @@ inline Alone with_configuration(const std::string& resources, const std::string&
   started.cib =
       cib::Document::parse(fmt::format(R"(<cib epoch="1" num_updates="0" admin_epoch="0" validate-with="pacemaker-3.0">
     <configuration><crm_config><cluster_property_set id="cib-bootstrap-options">
-      <nvpair id="s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+      <nvpair id="o-stonith-enabled" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
     <nodes><node id="1" uname="n1"/></nodes><resources>{}</resources><constraints>{}</constraints></configuration><status/></cib>)",
                                        resources, constraints))
           .value();

@@ -10,9 +10,9 @@ using namespace relevo::controller::testing;
 
 namespace {
 
-/// Returns node n1 of a two-node cluster without a guard time, with VIP running on it.
-Alone holder() {
-  auto node = with_configuration(R"(<primitive id="VIP" class="ocf" provider="heartbeat" type="Dummy"/>)", "", 2);
+/// Returns node n1 of a cluster without a guard time, with VIP running on it.
+Alone holder(std::uint32_t nodes = 2) {
+  auto node = with_configuration(R"(<primitive id="VIP" class="ocf" provider="heartbeat" type="Dummy"/>)", "", nodes);
   node.ask(1, property("relevo-guard-time", "0"));
   node.stored();
   node.pass(std::chrono::seconds(5));
@@ -65,6 +65,23 @@ TEST_CASE("peer loss: a node that its peer has dropped waits one second, althoug
   CHECK(obey(node) == "stop VIP");
   node.pass(200ms);
   CHECK(obey(node) == "start VIP");
+}
+
+TEST_CASE("peer loss: a drop holds the starts without fencing, if the node is alone or has no guard time",
+          "[controller]") {
+  const bool has_fencing = GENERATE(false, true);
+  const bool has_guard_time = GENERATE(false, true);
+  const bool is_alone = GENERATE(false, true);
+  auto node = holder(3);
+  if (has_guard_time) node.ask(2, property("relevo-guard-time", "300ms"));
+  if (has_fencing) node.ask(3, property("stonith-enabled", "true"));
+  node.stored();
+  node.feed(DroppedByPeer{});
+  if (!is_alone) node.feed(Configuration{Configuration::Kind::regular, {NodeId(1), 4}, {NodeId(1), NodeId(3)}});
+  lose_other(node);
+  CAPTURE(has_fencing, has_guard_time, is_alone);
+  const bool waits = !has_fencing && (is_alone || !has_guard_time);
+  CHECK(node.core.snapshot().holds.lost_during_pause == (waits ? "n2" : ""));
 }
 
 TEST_CASE("peer loss: an earlier drop by the peer does not delay the recovery after a real failure", "[controller]") {

@@ -18,11 +18,7 @@ constexpr const char* resources =
 /// Returns node n1 of a two-node cluster with fencing enabled. Node n2 has never been seen.
 Alone with_fencing() {
   auto node = with_configuration(resources, "", 2);
-  auto enabled = property("stonith-enabled", "true");
-  // Use the ID of the existing nvpair, so that the change replaces stonith-enabled=false.
-  auto& xml = enabled.change.operations[0].xml;
-  xml.replace(xml.find("o-stonith-enabled"), std::string_view("o-stonith-enabled").size(), "s");
-  node.ask(1, std::move(enabled));
+  node.ask(1, property("stonith-enabled", "true"));
   node.stored();
   return node;
 }
