@@ -69,7 +69,7 @@ void hold_fencing(const cib::Document& document, const model::Holds& holds, Plan
 
 // ---- actions that are unsafe or premature
 
-/// After the other nodes have dropped the DC, withholds all promotions, and all starts except those of anonymous clones.
+/// If a lost node may have dropped the DC first, withholds all promotions, and all starts except of anonymous clones.
 void hold_after_pause(const model::Holds& holds, Plan& plan) {
   if (holds.lost_during_pause.empty()) return;
   // Every resource is treated as if it were active and promoted on an unknown node.
