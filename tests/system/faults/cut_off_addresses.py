@@ -79,7 +79,9 @@ def exempt_address_stays() -> None:
                "cidr_netmask=16", "meta", "requires=nothing")
         lab.sh(owner, "pcs", "constraint", "location", "exempt", "prefers", f"{owner}.example.com")
         lab.wait_owner(owner, address=EXEMPT_ADDRESS)
-        lab.sh(owner, "pcs", "resource", "create", "slow", "ocf:pacemaker:Dummy", "op_sleep=2", "--disabled")
+        # The slow stop delays that of the address, so a monitor runs after the lease guard has removed the address.
+        lab.sh(owner, "pcs", "resource", "update", "VIP", "op", "monitor", "interval=1s")
+        lab.sh(owner, "pcs", "resource", "create", "slow", "ocf:pacemaker:Dummy", "op_sleep=3", "--disabled")
         lab.sh(owner, "pcs", "constraint", "order", "VIP", "then", "slow")
         lab.sh(owner, "pcs", "constraint", "colocation", "add", "slow", "with", "VIP")
         lab.sh(owner, "pcs", "resource", "enable", "slow", "--wait")
@@ -89,8 +91,9 @@ def exempt_address_stays() -> None:
             time.sleep(3)
             expect(all(gained for _, node, gained in ownership.events if node == owner),
                    "an address with requires=nothing stays on the isolated node")
-        expect("fail-count" not in lab.sh(owner, "cibadmin", "-Q"),
-               "the fail count stays at zero when the lease guard removes an address before its stop")
+        lab.sh(owner, "crm_resource", "--wait")
+        wait_until("no failure remains after the lease guard has removed an address before its stop",
+                   lambda: "fail-count" not in lab.sh(owner, "cibadmin", "-Q"))
 
 
 def address_survives_crash(lab: Lab, owner: str, *programs: str) -> bool:
