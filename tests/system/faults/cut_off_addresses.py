@@ -72,28 +72,44 @@ def short_hang_of_one_of_two_nodes() -> None:
         expect(lab.wait_one_owner() == owner, "the address is started again after a short hang, even with migration-threshold=1")
 
 
+def delay_stop_of_address(lab: Lab, node: str, seconds: int) -> None:
+    """Makes the lease guard remove the address before its stop. Without the exempt address, the node would remove it at once."""
+    lab.sh(node, "pcs", "resource", "create", "exempt", "ocf:heartbeat:IPaddr2", f"ip={EXEMPT_ADDRESS}",
+           "cidr_netmask=16", "meta", "requires=nothing")
+    lab.sh(node, "pcs", "constraint", "location", "exempt", "prefers", f"{node}.example.com")
+    lab.wait_owner(node, address=EXEMPT_ADDRESS)
+    lab.sh(node, "pcs", "resource", "create", "slow", "ocf:pacemaker:Dummy", f"op_sleep={seconds}", "--disabled")
+    lab.sh(node, "pcs", "constraint", "order", "VIP", "then", "slow")
+    lab.sh(node, "pcs", "constraint", "colocation", "add", "slow", "with", "VIP")
+    lab.sh(node, "pcs", "resource", "enable", "slow", "--wait")
+
+
 def exempt_address_stays() -> None:
     with Lab(nodes=3, vip=f"{VIP}/16") as lab:
         owner = lab.wait_one_owner()
-        lab.sh(owner, "pcs", "resource", "create", "exempt", "ocf:heartbeat:IPaddr2", f"ip={EXEMPT_ADDRESS}",
-               "cidr_netmask=16", "meta", "requires=nothing")
-        lab.sh(owner, "pcs", "constraint", "location", "exempt", "prefers", f"{owner}.example.com")
-        lab.wait_owner(owner, address=EXEMPT_ADDRESS)
-        # The slow stop delays that of the address, so a monitor runs after the lease guard has removed the address.
-        lab.sh(owner, "pcs", "resource", "update", "VIP", "op", "monitor", "interval=1s")
-        lab.sh(owner, "pcs", "resource", "create", "slow", "ocf:pacemaker:Dummy", "op_sleep=3", "--disabled")
-        lab.sh(owner, "pcs", "constraint", "order", "VIP", "then", "slow")
-        lab.sh(owner, "pcs", "constraint", "colocation", "add", "slow", "with", "VIP")
-        lab.sh(owner, "pcs", "resource", "enable", "slow", "--wait")
+        # A monitor would count a failure for a moment. monitor_finds_address_removed() covers that case.
+        lab.sh(owner, "pcs", "resource", "op", "remove", "VIP", "monitor")
+        delay_stop_of_address(lab, owner, seconds=2)
         with Ownership(lab, EXEMPT_ADDRESS) as ownership:
             cut_off(lab, owner)
             wait_until("the isolated node removes the address that requires quorum", lambda: owner not in lab.owners())
             time.sleep(3)
             expect(all(gained for _, node, gained in ownership.events if node == owner),
                    "an address with requires=nothing stays on the isolated node")
+        expect("fail-count" not in lab.sh(owner, "cibadmin", "-Q"),
+               "the fail count stays at zero when the lease guard removes an address before its stop")
+
+
+def monitor_finds_address_removed() -> None:
+    with Lab(nodes=3, vip=f"{VIP}/16") as lab:
+        owner = lab.wait_one_owner()
+        lab.sh(owner, "pcs", "resource", "update", "VIP", "op", "monitor", "interval=1s")
+        delay_stop_of_address(lab, owner, seconds=5)
+        cut_off(lab, owner)
+        wait_until("a monitor finds the address missing",
+                   lambda: "monitor of VIP on" in lab.sh(owner, "cat", "/var/log/relevo/resmgrd.log"))
         lab.sh(owner, "crm_resource", "--wait")
-        wait_until("no failure remains after the lease guard has removed an address before its stop",
-                   lambda: "fail-count" not in lab.sh(owner, "cibadmin", "-Q"))
+        wait_until("the node clears the failure of that monitor", lambda: "fail-count" not in lab.sh(owner, "cibadmin", "-Q"))
 
 
 def address_survives_crash(lab: Lab, owner: str, *programs: str) -> bool:
@@ -135,6 +151,7 @@ def test() -> None:
     hung_membership_daemon(signal.SIGSTOP)
     short_hang_of_one_of_two_nodes()
     exempt_address_stays()
+    monitor_finds_address_removed()
     restart_within_grace()
 
 
