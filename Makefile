@@ -112,8 +112,8 @@ soak: deps-soak
 	  $(if $(RESTART),--restart) $(if $(KEEP_RESULTS),--keep)
 
 # Runs each service through all faults. A test that is skipped counts as a failure.
-SERVICE_TESTS := $(foreach name,paf pgsql galera redis,"databases/databases.py $(name)") "units/web.py --full" \
-  unit_guard/debian_packages.py
+SERVICE_TESTS := $(foreach name,paf pgsql galera redis,"databases/databases.py $(name)") "services/web.py --full" \
+  services/debian_packages.py
 test-services: deps-services
 	@$(CONFIGURE)
 	@$(NINJA) -C $(BUILD) -j$(JOBS) relevo_programs

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/cluster_admin/dlm_stop.hpp"
-#include "cli/cluster_report/report.hpp"
+#include "cli/admin/cluster/dlm_stop.hpp"
+#include "cli/diagnosis/report/report.hpp"
 #include "cli/commands/api/api.hpp"
 #include "cli/commands/apply/apply.hpp"
 #include "cli/commands/cluster/cluster.hpp"
@@ -52,7 +52,7 @@
 #include "cli/support/output.hpp"
 #include "cli/support/selected_options.hpp"
 #include "cli/support/typed_name.hpp"
-#include "cli/witness_admin/requests.hpp"
+#include "cli/admin/witness/requests.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"

@@ -1,4 +1,4 @@
-relevo_library(cli_reports SHELL DEPS relevo_cli_service relevo_resmgr_forecast
+relevo_library(cli_reports SHELL DEPS relevo_cli_plans_service relevo_resmgr_forecast
   relevo_cli_session relevo_cli_supervisor relevo_cli_support relevo_common_base relevo_common_config
   relevo_common_io relevo_common_xml relevo_resmgr_cib relevo_resmgr_edit relevo_resmgr_edit_vip relevo_resmgr_explain
   relevo_resmgr_cib_offline relevo_resmgr_model relevo_resmgr_status nlohmann_json::nlohmann_json)

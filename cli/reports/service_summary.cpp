@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "cli/service/status.hpp"
+#include "cli/plans/service/status.hpp"
 #include "common/base/text.hpp"
 
 namespace relevo::cli::reports {

@@ -1,7 +1,7 @@
 // The interface between a change of several steps and its driver. A step machine decides and performs no I/O. A driver
 // reads the CIB, asks for the next step, performs it, and reports the outcome.
 //
-// cli/resource_admin/run_procedure.hpp is the driver for commands, and cli/hostd/api/procedure_runner.hpp for the API.
+// cli/admin/resource/run_procedure.hpp is the driver for commands, and cli/hostd/api/procedure_runner.hpp for the API.
 #pragma once
 
 #include <cstdint>

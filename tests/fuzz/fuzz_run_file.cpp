@@ -2,7 +2,7 @@
 // cluster.conf and CIB.
 #include <cstdint>
 
-#include "cli/run_file/configuration.hpp"
+#include "cli/plans/run/configuration.hpp"
 #include "common/base/assert.hpp"
 #include "common/config/cluster_config.hpp"
 

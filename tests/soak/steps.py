@@ -65,9 +65,9 @@ STEPS = [
     *(Step(f"drill.{kind}_defects", f"{SYSTEM}/trial/defects.py {kind}", BUSY_LAB) for kind in ("field", "independent")),
     Step("drill.gap", f"{SYSTEM}/drill/drill.py gap --strict"),
 
-    Step("fencing.short_disturbances", f"{SYSTEM}/fencing_safety/short_disturbances.py --runs 10", QUIET_LAB),
-    Step("fencing.one_primary", f"{SYSTEM}/fencing_safety/one_primary.py --starts 250", BUSY_LAB),
-    Step("fencing.pending_fences", f"{SYSTEM}/fencing_safety/pending_fences.py", QUIET_LAB),
+    Step("fencing.short_disturbances", f"{SYSTEM}/fencing/short_disturbances.py --runs 10", QUIET_LAB),
+    Step("fencing.one_primary", f"{SYSTEM}/fencing/one_primary.py --starts 250", BUSY_LAB),
+    Step("fencing.pending_fences", f"{SYSTEM}/fencing/pending_fences.py", QUIET_LAB),
 
     *(step for name, option in (("watchdog", ""), ("watchdog_fast", " --fast")) for step in (
         Step(f"{name}.faults", f"{SYSTEM}/watchdog/self_fencing.py --only faults --runs 5{option}", QUIET_LAB),
@@ -76,15 +76,15 @@ STEPS = [
     Step("watchdog.load", f"{SYSTEM}/watchdog/self_fencing.py --only load"),
     Step("watchdog.short_disturbances", f"{SYSTEM}/watchdog/self_fencing.py --only short_disturbances --runs 20", QUIET_LAB),
     Step("watchdog.timeout_and_stop", f"{SYSTEM}/watchdog/self_fencing.py --only longer_timeout clean_stop crashed_service", QUIET_LAB),
-    *(Step(f"witness.{case}", f"{SYSTEM}/witness_failover/failover.py {case} --runs 20 --outage 600", QUIET_LAB) for case in WITNESS_CASES),
+    *(Step(f"witness.{case}", f"{SYSTEM}/witness/failover.py {case} --runs 20 --outage 600", QUIET_LAB) for case in WITNESS_CASES),
     Step("watchdog.earlier_release", f"{SYSTEM}/watchdog/earlier_release.py", QUIET_LAB),
     Step("watchdog.sbd_migration", f"{SYSTEM}/sbd/migration.py", BUSY_LAB),
 
     *(Step(f"services.{name}", f"{SYSTEM}/databases/databases.py {name}", BUSY_LAB) for name in ("paf", "pgsql", "galera", "redis")),
-    Step("services.packages", f"{SYSTEM}/unit_guard/debian_packages.py", 1, "deb"),
+    Step("services.packages", f"{SYSTEM}/services/debian_packages.py", 1, "deb"),
     Step("services.docker", "tests/system/containers/run {build} docker", BUSY_LAB, "dist"),  # dist.image uses the same engine
     Step("services.podman", "tests/system/containers/run {build} podman", BUSY_LAB, needs=("micromamba",)),
-    Step("services.web", f"{SYSTEM}/units/web.py --full", BUSY_LAB),
+    Step("services.web", f"{SYSTEM}/services/web.py --full", BUSY_LAB),
 
     Step("clients.lists", f"{SYSTEM}/clients/lists.py", 1),
     Step("clients.live_commands", f"{SYSTEM}/clients/live_commands.py", 1),

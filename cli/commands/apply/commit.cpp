@@ -1,7 +1,7 @@
 // Runs manifest::ApplyProcedure, and prints its progress.
 #include "cli/commands/apply/commit.hpp"
 
-#include "cli/resource_admin/run_procedure.hpp"
+#include "cli/admin/resource/run_procedure.hpp"
 #include "cli/support/interrupt.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"

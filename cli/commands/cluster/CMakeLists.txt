@@ -1,2 +1,2 @@
-relevo_library(cli_commands_cluster SHELL DEPS relevo_cli_cluster_admin relevo_cli_supervisor relevo_cli_support
+relevo_library(cli_commands_cluster SHELL DEPS relevo_cli_admin_cluster relevo_cli_supervisor relevo_cli_support
   relevo_common_base relevo_common_io relevo_membership_seal nlohmann_json::nlohmann_json)

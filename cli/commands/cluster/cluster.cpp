@@ -1,8 +1,8 @@
 // The table of `relevo cluster`.
 #include "cli/commands/cluster/cluster.hpp"
 
-#include "cli/cluster_admin/dlm_stop.hpp"
-#include "cli/cluster_admin/node_control.hpp"
+#include "cli/admin/cluster/dlm_stop.hpp"
+#include "cli/admin/cluster/node_control.hpp"
 #include "cli/commands/cluster/key.hpp"
 #include "cli/supervisor/other_stack.hpp"
 #include "cli/supervisor/supervisor.hpp"

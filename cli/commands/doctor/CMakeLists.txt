@@ -1,3 +1,3 @@
 relevo_library(cli_commands_doctor SHELL DEPS relevo_cli_hostd_protocol
-  relevo_cli_doctor relevo_cli_support relevo_cli_trial relevo_common_io relevo_resmgr_client
+  relevo_cli_diagnosis_doctor relevo_cli_support relevo_cli_diagnosis_trial relevo_common_io relevo_resmgr_client
   relevo_resmgr_doctor nlohmann_json::nlohmann_json)

@@ -5,13 +5,13 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/doctor/codec.hpp"
-#include "cli/doctor/doctor.hpp"
-#include "cli/doctor/local.hpp"
+#include "cli/diagnosis/doctor/codec.hpp"
+#include "cli/diagnosis/doctor/doctor.hpp"
+#include "cli/diagnosis/doctor/local.hpp"
+#include "cli/diagnosis/trial/trial.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
-#include "cli/trial/trial.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codec.hpp"
 #include "common/message/codes/doctor.hpp"

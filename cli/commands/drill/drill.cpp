@@ -6,11 +6,11 @@
 
 #include <algorithm>
 
+#include "cli/admin/resource/run_procedure.hpp"
 #include "cli/commands/drill/exit_guard.hpp"
 #include "cli/commands/drill/runner.hpp"
 #include "cli/commands/drill/trial_drill.hpp"
-#include "cli/doctor/doctor.hpp"
-#include "cli/resource_admin/run_procedure.hpp"
+#include "cli/diagnosis/doctor/doctor.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"

@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
+#include "cli/admin/node/fence.hpp"
 #include "cli/commands/drill/stop_resource.hpp"
 #include "cli/hostd/client/client.hpp"
-#include "cli/node_admin/fence.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/interrupt.hpp"
 #include "cli/support/process.hpp"

@@ -1,7 +1,7 @@
 // Stops a resource with its agent, with systemctl or with its init script.
 #include "cli/commands/drill/stop_resource.hpp"
 
-#include "cli/resource_admin/run_agent.hpp"
+#include "cli/admin/resource/run_agent.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/process.hpp"
 #include "common/io/child.hpp"

@@ -3,12 +3,12 @@
 
 #include <unistd.h>
 
+#include "cli/diagnosis/trial/plan/plan.hpp"
+#include "cli/diagnosis/trial/sandbox/sandbox.hpp"
+#include "cli/diagnosis/trial/trial.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
-#include "cli/trial/plan/plan.hpp"
-#include "cli/trial/sandbox/sandbox.hpp"
-#include "cli/trial/trial.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/drill.hpp"

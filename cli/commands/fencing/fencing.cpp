@@ -1,14 +1,14 @@
 // Argument parsing and output for `relevo fencing`.
 #include "cli/commands/fencing/fencing.hpp"
 
+#include "cli/admin/sbd/confirm.hpp"
+#include "cli/admin/sbd/pause.hpp"
+#include "cli/admin/sbd/report.hpp"
+#include "cli/admin/sbd/settings.hpp"
 #include "cli/commands/fencing/reboot_test.hpp"
 #include "cli/commands/fencing/setup.hpp"
 #include "cli/commands/fencing/setup_requests.hpp"
 #include "cli/hostd/client/child_process.hpp"
-#include "cli/sbd_admin/confirm.hpp"
-#include "cli/sbd_admin/pause.hpp"
-#include "cli/sbd_admin/report.hpp"
-#include "cli/sbd_admin/settings.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"

@@ -9,10 +9,10 @@
 #include <filesystem>
 #include <set>
 
-#include "cli/fencing_plan/devices.hpp"
-#include "cli/sbd_admin/cluster.hpp"
-#include "cli/sbd_admin/node_report.hpp"
-#include "cli/sbd_admin/watchdogs.hpp"
+#include "cli/admin/sbd/cluster.hpp"
+#include "cli/admin/sbd/node_report.hpp"
+#include "cli/admin/sbd/watchdogs.hpp"
+#include "cli/plans/fencing/devices.hpp"
 #include "cli/support/dmi.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"

@@ -1,7 +1,7 @@
 // Finds out what this host offers for fencing.
 #pragma once
 
-#include "cli/fencing_plan/hosts.hpp"
+#include "cli/plans/fencing/hosts.hpp"
 #include "common/io/root.hpp"
 
 namespace relevo::cli::fencing {

@@ -4,16 +4,16 @@
 #include <algorithm>
 #include <array>
 
+#include "cli/admin/sbd/pause.hpp"
+#include "cli/admin/witness/state.hpp"
 #include "cli/commands/fencing/setup_requests.hpp"
-#include "cli/fencing_plan/devices.hpp"
-#include "cli/fencing_plan/edits.hpp"
-#include "cli/fencing_plan/reboot_check.hpp"
-#include "cli/sbd_admin/pause.hpp"
+#include "cli/plans/fencing/devices.hpp"
+#include "cli/plans/fencing/edits.hpp"
+#include "cli/plans/fencing/reboot_check.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/interrupt.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
-#include "cli/witness_admin/state.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/fencing.hpp"

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "cli/sbd_admin/cluster.hpp"
+#include "cli/admin/sbd/cluster.hpp"
 
 namespace relevo::cli::fencing {
 

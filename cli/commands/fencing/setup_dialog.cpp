@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "cli/doctor/agents.hpp"
-#include "cli/doctor/hosts.hpp"
-#include "cli/sbd_admin/settings.hpp"
+#include "cli/admin/sbd/settings.hpp"
+#include "cli/diagnosis/doctor/agents.hpp"
+#include "cli/diagnosis/doctor/hosts.hpp"
 #include "cli/session/stored_secrets.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/prompt.hpp"

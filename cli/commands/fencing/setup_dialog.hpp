@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/fencing_plan/arrangement.hpp"
-#include "cli/witness_admin/candidate.hpp"
+#include "cli/admin/witness/candidate.hpp"
+#include "cli/plans/fencing/arrangement.hpp"
 #include "common/io/root.hpp"
 #include "resmgr/doctor/work.hpp"
 

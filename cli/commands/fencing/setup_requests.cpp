@@ -3,13 +3,13 @@
 
 #include <algorithm>
 
+#include "cli/admin/sbd/cluster.hpp"
+#include "cli/admin/sbd/devices.hpp"
+#include "cli/admin/sbd/node_requests.hpp"
 #include "cli/commands/fencing/local_host.hpp"
-#include "cli/doctor/agents.hpp"
-#include "cli/fencing_plan/devices.hpp"
+#include "cli/diagnosis/doctor/agents.hpp"
 #include "cli/hostd/client/client.hpp"
-#include "cli/sbd_admin/cluster.hpp"
-#include "cli/sbd_admin/devices.hpp"
-#include "cli/sbd_admin/node_requests.hpp"
+#include "cli/plans/fencing/devices.hpp"
 #include "cli/session/session.hpp"
 #include "cli/supervisor/membership_query.hpp"
 #include "common/base/text.hpp"

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/fencing_plan/hosts.hpp"
 #include "cli/hostd/protocol/handlers.hpp"
+#include "cli/plans/fencing/hosts.hpp"
 #include "common/base/result.hpp"
 #include "common/io/root.hpp"
 

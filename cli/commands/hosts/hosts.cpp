@@ -7,11 +7,12 @@
 #include <array>
 #include <cstdio>
 
-#include "cli/cluster_admin/cloud.hpp"
-#include "cli/cluster_admin/config_target.hpp"
-#include "cli/cluster_admin/host_names.hpp"
-#include "cli/cluster_admin/membership_check.hpp"
-#include "cli/cluster_admin/new_cluster.hpp"
+#include "cli/admin/cluster/cloud.hpp"
+#include "cli/admin/cluster/config_target.hpp"
+#include "cli/admin/cluster/host_names.hpp"
+#include "cli/admin/cluster/membership_check.hpp"
+#include "cli/admin/cluster/new_cluster.hpp"
+#include "cli/admin/sbd/new_nodes.hpp"
 #include "cli/commands/hosts/credentials.hpp"
 #include "cli/commands/hosts/default_address.hpp"
 #include "cli/commands/hosts/links.hpp"
@@ -20,7 +21,6 @@
 #include "cli/commands/hosts/setup_arguments.hpp"
 #include "cli/commands/hosts/setup_validation.hpp"
 #include "cli/hostd/client/client.hpp"
-#include "cli/sbd_admin/new_nodes.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"

@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "cli/cluster_admin/link_change.hpp"
+#include "cli/admin/cluster/link_change.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/options.hpp"
 

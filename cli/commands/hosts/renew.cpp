@@ -4,12 +4,13 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/cluster_admin/dlm_stop.hpp"
-#include "cli/cluster_admin/host_names.hpp"
-#include "cli/cluster_admin/membership_check.hpp"
+#include "cli/admin/cluster/dlm_stop.hpp"
+#include "cli/admin/cluster/host_names.hpp"
+#include "cli/admin/cluster/membership_check.hpp"
+#include "cli/admin/sbd/pause.hpp"
+#include "cli/admin/witness/state.hpp"
 #include "cli/commands/hosts/hostd_restart.hpp"
 #include "cli/hostd/client/client.hpp"
-#include "cli/sbd_admin/pause.hpp"
 #include "cli/session/session.hpp"
 #include "cli/supervisor/membership_query.hpp"
 #include "cli/supervisor/ring.hpp"
@@ -18,7 +19,6 @@
 #include "cli/support/interrupt.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
-#include "cli/witness_admin/state.hpp"
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
 #include "common/io/installation.hpp"

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "cli/cluster_admin/config_options.hpp"
+#include "cli/admin/cluster/config_options.hpp"
 #include "common/message/codes/cluster_config.hpp"
 #include "common/message/codes/command.hpp"
 #include "common/message/codes/hosts.hpp"

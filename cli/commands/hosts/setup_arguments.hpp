@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/cluster_admin/new_cluster.hpp"
+#include "cli/admin/cluster/new_cluster.hpp"
 #include "common/base/result.hpp"
 
 namespace relevo::cli::hosts {

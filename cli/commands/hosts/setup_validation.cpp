@@ -4,7 +4,7 @@
 #include <map>
 #include <set>
 
-#include "cli/cluster_admin/config_options.hpp"
+#include "cli/admin/cluster/config_options.hpp"
 #include "common/base/address.hpp"
 #include "common/message/codes/cluster_config.hpp"
 

@@ -1,7 +1,7 @@
 // Validates the settings of `pcs cluster setup`.
 #pragma once
 
-#include "cli/cluster_admin/new_cluster.hpp"
+#include "cli/admin/cluster/new_cluster.hpp"
 #include "common/base/result.hpp"
 
 namespace relevo::cli::hosts {

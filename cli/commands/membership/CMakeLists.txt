@@ -1,2 +1,2 @@
-relevo_library(cli_commands_membership SHELL DEPS relevo_cli_cluster_admin relevo_cli_session relevo_cli_support
+relevo_library(cli_commands_membership SHELL DEPS relevo_cli_admin_cluster relevo_cli_session relevo_cli_support
   relevo_cli_terminal relevo_common_base nlohmann_json::nlohmann_json)

@@ -3,7 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/cluster_admin/reload.hpp"
+#include "cli/admin/cluster/reload.hpp"
 #include "cli/commands/membership/top.hpp"
 #include "cli/commands/membership/view.hpp"
 #include "cli/supervisor/membership_query.hpp"

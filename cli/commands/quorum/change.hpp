@@ -4,7 +4,7 @@
 #include <functional>
 #include <string>
 
-#include "cli/cluster_admin/config_target.hpp"
+#include "cli/admin/cluster/config_target.hpp"
 #include "cli/support/options.hpp"
 
 namespace relevo::cli::quorum {

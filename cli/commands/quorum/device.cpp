@@ -9,7 +9,7 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
-#include "cli/witness_admin/state.hpp"
+#include "cli/admin/witness/state.hpp"
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/config/edit/quorum_device.hpp"

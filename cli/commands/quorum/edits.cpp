@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "cli/cluster_admin/config_options.hpp"
+#include "cli/admin/cluster/config_options.hpp"
 #include "cli/commands/quorum/words.hpp"
 #include "common/base/text.hpp"
 #include "common/config/edit/editor.hpp"

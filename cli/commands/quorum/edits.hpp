@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/cluster_admin/config_target.hpp"
+#include "cli/admin/cluster/config_target.hpp"
 
 namespace relevo::cli::quorum {
 

@@ -9,7 +9,7 @@
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
-#include "cli/witness_admin/state.hpp"
+#include "cli/admin/witness/state.hpp"
 
 namespace relevo::cli::quorum {
 namespace {

@@ -12,7 +12,7 @@
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
-#include "cli/witness_admin/state.hpp"
+#include "cli/admin/witness/state.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/quorum_command.hpp"

@@ -3,12 +3,12 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/admin/witness/setup.hpp"
+#include "cli/admin/witness/state.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "cli/support/interrupt.hpp"
 #include "cli/support/output.hpp"
-#include "cli/witness_admin/setup.hpp"
-#include "cli/witness_admin/state.hpp"
 #include "common/message/codes/witness_command.hpp"
 
 namespace relevo::cli::quorum {

@@ -6,7 +6,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/quorum_command.hpp"
-#include "cli/cluster_admin/config_options.hpp"
+#include "cli/admin/cluster/config_options.hpp"
 #include "common/message/codes/cluster_config.hpp"
 #include "common/message/codes/witness_command.hpp"
 

@@ -1,3 +1,3 @@
 relevo_library(cli_commands_report SHELL DEPS relevo_cli_hostd_protocol
-  relevo_cli_cluster_report relevo_cli_cluster_report_content
+  relevo_cli_diagnosis_report relevo_cli_diagnosis_report_content
   relevo_cli_support relevo_common_base relevo_common_io nlohmann_json::nlohmann_json)

@@ -3,8 +3,8 @@
 
 #include <unistd.h>
 
-#include "cli/cluster_report/local.hpp"
-#include "cli/cluster_report/report.hpp"
+#include "cli/diagnosis/report/local.hpp"
+#include "cli/diagnosis/report/report.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"

@@ -1,4 +1,4 @@
-// The part of `relevo report` that runs on each host. cli/cluster_report has the command.
+// The part of `relevo report` that runs on each host. cli/diagnosis/report has the command.
 #pragma once
 
 #include "cli/hostd/protocol/handlers.hpp"

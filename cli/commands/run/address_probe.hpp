@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/run_file/file.hpp"
+#include "cli/plans/run/file.hpp"
 #include "common/base/address.hpp"
 
 namespace relevo::cli::run {

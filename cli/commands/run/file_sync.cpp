@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
-#include "cli/cluster_admin/new_cluster.hpp"
+#include "cli/admin/cluster/new_cluster.hpp"
+#include "cli/admin/node/node_list.hpp"
 #include "cli/commands/run/address_probe.hpp"
-#include "cli/node_admin/node_list.hpp"
-#include "cli/run_file/agreement.hpp"
-#include "cli/run_file/configuration.hpp"
+#include "cli/plans/run/agreement.hpp"
+#include "cli/plans/run/configuration.hpp"
 #include "cli/session/config_change.hpp"
 #include "cli/session/node_removal.hpp"
 #include "cli/supervisor/preflight.hpp"

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "cli/run_file/file.hpp"
+#include "cli/plans/run/file.hpp"
 #include "cli/session/session.hpp"
 #include "common/base/note.hpp"
 #include "resmgr/edit/draft.hpp"

@@ -16,7 +16,7 @@
 #include <filesystem>
 #include <set>
 
-#include "cli/cluster_admin/vip_cluster.hpp"
+#include "cli/admin/cluster/vip_cluster.hpp"
 #include "cli/commands/run/address_probe.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/running.hpp"

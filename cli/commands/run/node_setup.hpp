@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "cli/run_file/configuration.hpp"
-#include "cli/run_file/file.hpp"
+#include "cli/plans/run/configuration.hpp"
+#include "cli/plans/run/file.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/root.hpp"
 

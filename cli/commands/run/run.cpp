@@ -12,7 +12,7 @@
 #include "cli/commands/run/file_sync.hpp"
 #include "cli/commands/run/node_setup.hpp"
 #include "cli/commands/run/start_guard.hpp"
-#include "cli/run_file/agreement.hpp"
+#include "cli/plans/run/agreement.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/running.hpp"
 #include "cli/supervisor/stop.hpp"

@@ -6,7 +6,7 @@
 #include <chrono>
 #include <optional>
 
-#include "cli/run_file/file.hpp"
+#include "cli/plans/run/file.hpp"
 #include "common/io/root.hpp"
 
 namespace relevo::cli::run {

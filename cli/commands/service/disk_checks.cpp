@@ -7,7 +7,7 @@
 #include <cerrno>
 #include <filesystem>
 
-#include "cli/doctor/storage.hpp"
+#include "cli/diagnosis/doctor/storage.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/io/fd.hpp"

@@ -1,7 +1,7 @@
 // Examines a shared disk on this node, without mounting it.
 #pragma once
 
-#include "cli/service/node_protocol.hpp"
+#include "cli/plans/service/node_protocol.hpp"
 
 namespace relevo::cli::service_command {
 

@@ -1,9 +1,9 @@
-// Declares the commands, and runs their procedure from cli/service/lifecycle.hpp.
+// Declares the commands, and runs their procedure from cli/plans/service/lifecycle.hpp.
 #include "cli/commands/service/lifecycle.hpp"
 
-#include "cli/cluster_admin/service_procedure.hpp"
-#include "cli/cluster_admin/vip_cluster.hpp"
-#include "cli/service/lifecycle.hpp"
+#include "cli/admin/cluster/service_procedure.hpp"
+#include "cli/admin/cluster/vip_cluster.hpp"
+#include "cli/plans/service/lifecycle.hpp"
 #include "cli/session/planned_move.hpp"
 #include "cli/support/output.hpp"
 

@@ -3,9 +3,9 @@
 
 #include <fmt/chrono.h>
 
-#include "cli/cluster_admin/vip_cluster.hpp"
+#include "cli/admin/cluster/vip_cluster.hpp"
 #include "cli/hostd/client/client.hpp"
-#include "cli/service/logs.hpp"
+#include "cli/plans/service/logs.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"

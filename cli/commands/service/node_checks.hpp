@@ -1,7 +1,7 @@
 // Examines this node for a service. Nothing here changes the node.
 #pragma once
 
-#include "cli/service/node_protocol.hpp"
+#include "cli/plans/service/node_protocol.hpp"
 #include "common/io/root.hpp"
 
 namespace relevo::cli::service_command {

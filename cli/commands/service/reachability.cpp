@@ -1,7 +1,7 @@
 // Connects to the ports of a service, and looks them up in the local firewall.
 #include "cli/commands/service/reachability.hpp"
 
-#include "cli/doctor/firewall.hpp"
+#include "cli/diagnosis/doctor/firewall.hpp"
 #include "common/message/codes/reachability.hpp"
 #include "common/net/find_interface.hpp"
 #include "common/net/tcp_probe.hpp"

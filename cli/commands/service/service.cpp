@@ -1,22 +1,22 @@
-// The subcommands of `relevo service`. cli/service has their procedures.
+// The subcommands of `relevo service`. cli/plans/service has their procedures.
 #include "cli/commands/service/service.hpp"
 
 #include <unistd.h>
 
 #include <nlohmann/json.hpp>
 
-#include "cli/cluster_admin/cloud.hpp"
-#include "cli/cluster_admin/service_procedure.hpp"
-#include "cli/cluster_admin/vip_cluster.hpp"
+#include "cli/admin/cluster/cloud.hpp"
+#include "cli/admin/cluster/service_procedure.hpp"
+#include "cli/admin/cluster/vip_cluster.hpp"
 #include "cli/commands/service/node_checks.hpp"
 #include "cli/commands/service/unit_control.hpp"
-#include "cli/doctor/local.hpp"
-#include "cli/service/status.hpp"
+#include "cli/diagnosis/doctor/local.hpp"
+#include "cli/diagnosis/trial/trial.hpp"
+#include "cli/plans/service/status.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
-#include "cli/trial/trial.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_update.hpp"

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/service/node_protocol.hpp"
-#include "cli/service/unit_set.hpp"
+#include "cli/plans/service/node_protocol.hpp"
+#include "cli/plans/service/unit_set.hpp"
 
 namespace relevo::cli::service_command {
 

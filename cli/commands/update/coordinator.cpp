@@ -1,14 +1,14 @@
 // Observes the nodes and the cluster, calls step(), and performs its output.
 #include "cli/commands/update/coordinator.hpp"
 
+#include "cli/admin/node/mode.hpp"
+#include "cli/admin/witness/state.hpp"
 #include "cli/commands/update/local_state.hpp"
 #include "cli/commands/update/node.hpp"
 #include "cli/hostd/protocol/messages.hpp"
-#include "cli/node_admin/mode.hpp"
+#include "cli/plans/update/step.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
-#include "cli/update_plan/step.hpp"
-#include "cli/witness_admin/state.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/update.hpp"
 #include "common/message/codes/witness_command.hpp"

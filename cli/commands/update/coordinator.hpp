@@ -1,8 +1,8 @@
 // The loop around step(), which runs in the unit relevo-update-coordinator.service of one node.
 #pragma once
 
+#include "cli/plans/update/cluster_facts.hpp"
 #include "cli/session/session.hpp"
-#include "cli/update_plan/cluster_facts.hpp"
 
 namespace relevo::cli::update {
 

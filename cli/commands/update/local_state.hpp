@@ -1,7 +1,7 @@
 // The files and the transient systemd units of an update on this node. Only root can read the files.
 #pragma once
 
-#include "cli/update_plan/run.hpp"
+#include "cli/plans/update/run.hpp"
 #include "common/io/fd.hpp"
 
 namespace relevo::cli::update {

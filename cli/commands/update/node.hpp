@@ -2,7 +2,7 @@
 // cluster key, which only root can read, and each contains a nonce of its receiver.
 #pragma once
 
-#include "cli/update_plan/run.hpp"
+#include "cli/plans/update/run.hpp"
 
 namespace relevo::cli::update {
 

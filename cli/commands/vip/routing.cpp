@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <set>
 
-#include "cli/cluster_admin/cloud.hpp"
-#include "cli/cluster_admin/vip_cluster.hpp"
+#include "cli/admin/cluster/cloud.hpp"
+#include "cli/admin/cluster/vip_cluster.hpp"
 #include "cli/commands/vip/vip.hpp"
-#include "cli/doctor/via_check.hpp"
+#include "cli/diagnosis/doctor/via_check.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/handlers.hpp"
 #include "cli/session/stored_secrets.hpp"

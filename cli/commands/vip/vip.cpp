@@ -7,16 +7,16 @@
 #include <ctime>
 #include <nlohmann/json.hpp>
 
-#include "cli/cluster_admin/service_procedure.hpp"
-#include "cli/cluster_admin/vip_cluster.hpp"
+#include "cli/admin/cluster/service_procedure.hpp"
+#include "cli/admin/cluster/vip_cluster.hpp"
+#include "cli/admin/resource/run_procedure.hpp"
 #include "cli/commands/vip/procedures.hpp"
 #include "cli/commands/vip/routing.hpp"
-#include "cli/doctor/doctor.hpp"
+#include "cli/diagnosis/doctor/doctor.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/loopback.hpp"
+#include "cli/plans/service/configuration.hpp"
 #include "cli/reports/vip_status.hpp"
-#include "cli/resource_admin/run_procedure.hpp"
-#include "cli/service/configuration.hpp"
 #include "cli/session/address_conflicts.hpp"
 #include "cli/session/node_removal.hpp"
 #include "cli/session/session.hpp"

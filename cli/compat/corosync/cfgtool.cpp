@@ -3,8 +3,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/cluster_admin/corosync_commands.hpp"
-#include "cli/cluster_admin/dlm_stop.hpp"
+#include "cli/admin/cluster/corosync_commands.hpp"
+#include "cli/admin/cluster/dlm_stop.hpp"
 #include "cli/compat/corosync/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "cli/compat/tool/no_effect.hpp"

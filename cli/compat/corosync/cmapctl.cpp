@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "cli/cluster_admin/corosync_commands.hpp"
+#include "cli/admin/cluster/corosync_commands.hpp"
 #include "cli/compat/corosync/cmap_text.hpp"
 #include "cli/compat/corosync/programs.hpp"
 #include "cli/compat/tool/command_line.hpp"

@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "cli/admin/resource/location.hpp"
 #include "cli/compat/crmsh/checks.hpp"
 #include "cli/compat/crmsh/configure_text.hpp"
 #include "cli/compat/crmsh/language/load.hpp"
@@ -15,7 +16,6 @@
 #include "cli/compat/crmsh/language/resource_state.hpp"
 #include "cli/compat/crmsh/preferences.hpp"
 #include "cli/compat/crmsh/report.hpp"
-#include "cli/resource_admin/location.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/crm.hpp"

@@ -1,9 +1,9 @@
 // Starts, stops and checks the cluster. Most commands have the same arguments as those of `relevo cluster`.
 #include <chrono>
 
-#include "cli/cluster_admin/local_status.hpp"
-#include "cli/cluster_admin/node_control.hpp"
-#include "cli/cluster_admin/rename.hpp"
+#include "cli/admin/cluster/local_status.hpp"
+#include "cli/admin/cluster/node_control.hpp"
+#include "cli/admin/cluster/rename.hpp"
 #include "cli/compat/crmsh/levels.hpp"
 #include "cli/compat/crmsh/report.hpp"
 #include "cli/session/cib_source.hpp"

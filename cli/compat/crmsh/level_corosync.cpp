@@ -5,9 +5,9 @@
 #include <optional>
 #include <utility>
 
-#include "cli/cluster_admin/corosync_commands.hpp"
-#include "cli/cluster_admin/link_change.hpp"
-#include "cli/cluster_admin/membership_config.hpp"
+#include "cli/admin/cluster/corosync_commands.hpp"
+#include "cli/admin/cluster/link_change.hpp"
+#include "cli/admin/cluster/membership_config.hpp"
 #include "cli/compat/crmsh/levels.hpp"
 #include "cli/compat/crmsh/report.hpp"
 #include "cli/compat/crmsh/text_programs.hpp"

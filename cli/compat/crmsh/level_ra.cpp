@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
+#include "cli/admin/resource/describe_agent.hpp"
 #include "cli/compat/crmsh/checks.hpp"
 #include "cli/compat/crmsh/levels.hpp"
 #include "cli/compat/crmsh/report.hpp"
-#include "cli/resource_admin/describe_agent.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/crm.hpp"
 #include "resmgr/metadata/catalogue.hpp"

@@ -3,13 +3,13 @@
 
 #include <algorithm>
 
-#include "cli/cib_admin/verify.hpp"
-#include "cli/cluster_report/report.hpp"
+#include "cli/admin/cib/verify.hpp"
 #include "cli/compat/crmsh/levels.hpp"
 #include "cli/compat/crmsh/report.hpp"
+#include "cli/diagnosis/report/report.hpp"
+#include "cli/diagnosis/simulation/simulation.hpp"
 #include "cli/reports/cluster_status.hpp"
 #include "cli/session/cib_source.hpp"
-#include "cli/simulation/simulation.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/crm.hpp"
 #include "resmgr/status/text.hpp"

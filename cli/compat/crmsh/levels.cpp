@@ -8,7 +8,7 @@
 #include <functional>
 #include <map>
 
-#include "cli/cib_admin/resource_arguments.hpp"
+#include "cli/admin/cib/resource_arguments.hpp"
 #include "cli/compat/crmsh/preferences.hpp"
 #include "cli/compat/crmsh/report.hpp"
 #include "cli/compat/crmsh/sbd.hpp"

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <variant>
 
-#include "cli/cib_admin/arguments.hpp"
+#include "cli/admin/cib/arguments.hpp"
 #include "cli/compat/crmsh/language/script.hpp"
 #include "cli/support/commands.hpp"
 

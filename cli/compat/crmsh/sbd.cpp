@@ -1,10 +1,10 @@
-// The arguments of the `crm sbd` commands. cli/sbd_admin performs the operations.
+// The arguments of the `crm sbd` commands. cli/admin/sbd performs the operations.
 #include "cli/compat/crmsh/sbd.hpp"
 
-#include "cli/sbd_admin/enable.hpp"
-#include "cli/sbd_admin/reconfigure.hpp"
-#include "cli/sbd_admin/report.hpp"
-#include "cli/sbd_admin/settings.hpp"
+#include "cli/admin/sbd/enable.hpp"
+#include "cli/admin/sbd/reconfigure.hpp"
+#include "cli/admin/sbd/report.hpp"
+#include "cli/admin/sbd/settings.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"

@@ -6,7 +6,7 @@
 
 #include <filesystem>
 
-#include "cli/cib_admin/shadow.hpp"
+#include "cli/admin/cib/shadow.hpp"
 #include "cli/compat/crmsh/preferences.hpp"
 #include "cli/compat/crmsh/report.hpp"
 #include "cli/session/cib_source.hpp"

@@ -2,8 +2,8 @@
 // Resource agents use it to publish measurements.
 #include <map>
 
-#include "cli/cib_admin/attributes.hpp"
-#include "cli/cib_admin/node_lookup.hpp"
+#include "cli/admin/cib/attributes.hpp"
+#include "cli/admin/cib/node_lookup.hpp"
 #include "cli/compat/pacemaker/option_value.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/pacemaker/tools.hpp"

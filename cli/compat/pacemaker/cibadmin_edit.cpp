@@ -1,7 +1,7 @@
 // Resolves what cib::apply() does not: the first of several XPath matches, increments, and deletion by attributes.
 #include "cli/compat/pacemaker/cibadmin_edit.hpp"
 
-#include "cli/cib_admin/nvpairs.hpp"
+#include "cli/admin/cib/nvpairs.hpp"
 #include "common/xml/tree.hpp"
 #include "common/xml/xpath.hpp"
 

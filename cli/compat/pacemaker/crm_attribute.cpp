@@ -1,6 +1,6 @@
 // crm_attribute and crm_master: query and change a node attribute, a cluster property or a default.
 
-#include "cli/cib_admin/attributes.hpp"
+#include "cli/admin/cib/attributes.hpp"
 #include "cli/compat/pacemaker/environment.hpp"
 #include "cli/compat/pacemaker/option_list.hpp"
 #include "cli/compat/pacemaker/option_value.hpp"

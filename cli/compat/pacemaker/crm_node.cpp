@@ -3,7 +3,7 @@
 
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/pacemaker/tools.hpp"
-#include "cli/node_admin/node_list.hpp"
+#include "cli/admin/node/node_list.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/tool_output.hpp"

@@ -1,18 +1,18 @@
-// crm_resource: parses the command line and calls a command of crm_resource.hpp or cli/resource_admin.
+// crm_resource: parses the command line and calls a command of crm_resource.hpp or cli/admin/resource.
 #include "cli/compat/pacemaker/crm_resource.hpp"
 
 #include <algorithm>
 
+#include "cli/admin/resource/lists.hpp"
+#include "cli/admin/resource/location.hpp"
+#include "cli/admin/resource/lookup.hpp"
+#include "cli/admin/resource/parameters.hpp"
+#include "cli/admin/resource/run_agent.hpp"
+#include "cli/admin/resource/target.hpp"
 #include "cli/compat/pacemaker/option_list.hpp"
 #include "cli/compat/pacemaker/option_value.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/pacemaker/tools.hpp"
-#include "cli/resource_admin/lists.hpp"
-#include "cli/resource_admin/location.hpp"
-#include "cli/resource_admin/lookup.hpp"
-#include "cli/resource_admin/parameters.hpp"
-#include "cli/resource_admin/run_agent.hpp"
-#include "cli/resource_admin/target.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/tool_output.hpp"

@@ -1,4 +1,4 @@
-// The commands that only crm_resource has. The others are in cli/resource_admin. Each function returns the exit code.
+// The commands that only crm_resource has. The others are in cli/admin/resource. Each function returns the exit code.
 // crm_resource.cpp parses the command line. Texts and exit codes follow crm_resource 2.1.5, run on CIB files.
 #pragma once
 

@@ -1,6 +1,6 @@
 // crm_shadow: manages shadow CIBs, which are copies of the CIB for testing changes.
 // While the environment variable CIB_shadow names a shadow CIB, all tools use that file instead of the cluster.
-#include "cli/cib_admin/shadow.hpp"
+#include "cli/admin/cib/shadow.hpp"
 #include "cli/compat/pacemaker/environment.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/pacemaker/tools.hpp"

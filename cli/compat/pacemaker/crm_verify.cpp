@@ -2,7 +2,7 @@
 // here are the field's words, options and exit codes.
 #include <cstdlib>
 
-#include "cli/cib_admin/verify.hpp"
+#include "cli/admin/cib/verify.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/pacemaker/tools.hpp"
 #include "cli/session/cib_input.hpp"

@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <map>
 
+#include "cli/admin/resource/lookup.hpp"
+#include "cli/admin/resource/target.hpp"
 #include "cli/compat/pacemaker/crm_resource.hpp"
-#include "cli/resource_admin/lookup.hpp"
-#include "cli/resource_admin/target.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/tool_output.hpp"
 #include "common/base/text.hpp"

@@ -1,8 +1,8 @@
 // crm_resource --fail: records a failed monitor in the status section, so that the cluster recovers the resource.
 #include <algorithm>
 
+#include "cli/admin/resource/lookup.hpp"
 #include "cli/compat/pacemaker/crm_resource.hpp"
-#include "cli/resource_admin/lookup.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "common/message/codes/compat.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"

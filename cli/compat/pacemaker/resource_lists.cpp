@@ -2,11 +2,11 @@
 #include <algorithm>
 #include <vector>
 
+#include "cli/admin/resource/location.hpp"
+#include "cli/admin/resource/lookup.hpp"
+#include "cli/admin/resource/resources_xml.hpp"
+#include "cli/admin/resource/target.hpp"
 #include "cli/compat/pacemaker/crm_resource.hpp"
-#include "cli/resource_admin/location.hpp"
-#include "cli/resource_admin/lookup.hpp"
-#include "cli/resource_admin/resources_xml.hpp"
-#include "cli/resource_admin/target.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/tool_output.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"

@@ -2,12 +2,12 @@
 #include <algorithm>
 #include <vector>
 
+#include "cli/admin/resource/location.hpp"
+#include "cli/admin/resource/lookup.hpp"
+#include "cli/admin/resource/run_procedure.hpp"
+#include "cli/admin/resource/target.hpp"
 #include "cli/compat/pacemaker/crm_resource.hpp"
 #include "cli/compat/pacemaker/option_value.hpp"
-#include "cli/resource_admin/location.hpp"
-#include "cli/resource_admin/lookup.hpp"
-#include "cli/resource_admin/run_procedure.hpp"
-#include "cli/resource_admin/target.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/tool_output.hpp"

@@ -2,9 +2,9 @@
 // The query commands are in stonith_queries.cpp.
 #include "cli/compat/pacemaker/stonith_admin.hpp"
 
+#include "cli/admin/node/fence.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/pacemaker/tools.hpp"
-#include "cli/node_admin/fence.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/pacemaker_exit.hpp"
 #include "cli/support/tool_output.hpp"

@@ -1,7 +1,7 @@
 // Declares and parses the `pcs acl` commands. resmgr/edit/access_lists implements the edits.
 #include <fmt/format.h>
 
-#include "cli/cib_admin/run_edit.hpp"
+#include "cli/admin/cib/run_edit.hpp"
 #include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/tag_alert_acl_text.hpp"

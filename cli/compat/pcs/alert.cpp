@@ -1,7 +1,7 @@
 // Parses the `pcs alert` commands and runs `alert test`. resmgr/edit/alerts implements the edits.
 #include <fmt/format.h>
 
-#include "cli/cib_admin/run_edit.hpp"
+#include "cli/admin/cib/run_edit.hpp"
 #include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/config_commands.hpp"
 #include "cli/compat/pcs/config_json.hpp"

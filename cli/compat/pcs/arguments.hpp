@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "cli/cib_admin/arguments.hpp"
+#include "cli/admin/cib/arguments.hpp"
 #include "cli/session/session.hpp"
 #include "common/base/result.hpp"
 

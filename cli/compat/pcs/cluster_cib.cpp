@@ -10,9 +10,9 @@
 
 #include <fmt/format.h>
 
-#include "cli/cib_admin/run_edit.hpp"
-#include "cli/cluster_admin/membership_config.hpp"
-#include "cli/cluster_admin/reload.hpp"
+#include "cli/admin/cib/run_edit.hpp"
+#include "cli/admin/cluster/membership_config.hpp"
+#include "cli/admin/cluster/reload.hpp"
 #include "cli/compat/pcs/cluster_report.hpp"
 #include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/manual.hpp"

@@ -1,10 +1,10 @@
 // Declares the pcs commands that show and change cluster.conf, or the file that --corosync_conf names.
 #include <map>
 
-#include "cli/cluster_admin/config_options.hpp"
-#include "cli/cluster_admin/config_target.hpp"
-#include "cli/cluster_admin/new_cluster.hpp"
-#include "cli/cluster_admin/rename.hpp"
+#include "cli/admin/cluster/config_options.hpp"
+#include "cli/admin/cluster/config_target.hpp"
+#include "cli/admin/cluster/new_cluster.hpp"
+#include "cli/admin/cluster/rename.hpp"
 #include "cli/compat/pcs/cluster_config_text.hpp"
 #include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/manual.hpp"

@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/cluster_admin/config_options.hpp"
+#include "cli/admin/cluster/config_options.hpp"
 #include "cli/compat/pcs/resource_parts.hpp"
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"

@@ -1,13 +1,13 @@
 // Parses the arguments of the commands that clear and rename nodes, and of those for remote nodes and guest nodes.
 #include <algorithm>
 
-#include "cli/cib_admin/run_edit.hpp"
-#include "cli/cluster_admin/config_target.hpp"
+#include "cli/admin/cib/run_edit.hpp"
+#include "cli/admin/cluster/config_target.hpp"
+#include "cli/admin/node/node_list.hpp"
 #include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/node.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
-#include "cli/node_admin/node_list.hpp"
 #include "cli/session/node_removal.hpp"
 #include "common/config/edit/link_list.hpp"
 #include "common/message/codes/edit.hpp"

@@ -1,8 +1,8 @@
 // Translates the arguments of `pcs cluster report` to a report request.
 #include "cli/compat/pcs/cluster_report.hpp"
 
-#include "cli/cluster_report/report.hpp"
 #include "cli/compat/pcs/manual.hpp"
+#include "cli/diagnosis/report/report.hpp"
 #include "cli/support/private_temp_dir.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/pcs.hpp"

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "cli/cluster_admin/config_target.hpp"
+#include "cli/admin/cluster/config_target.hpp"
 #include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "common/config/edit/editor.hpp"

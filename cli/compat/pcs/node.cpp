@@ -4,13 +4,13 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "cli/cib_admin/run_edit.hpp"
+#include "cli/admin/cib/run_edit.hpp"
 #include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/config_commands.hpp"
 #include "cli/compat/pcs/config_json.hpp"
 #include "cli/compat/pcs/config_listing.hpp"
 #include "cli/compat/pcs/manual.hpp"
-#include "cli/node_admin/mode.hpp"
+#include "cli/admin/node/mode.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/nodes.hpp"

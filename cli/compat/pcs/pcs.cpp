@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "cli/cib_admin/resource_arguments.hpp"
+#include "cli/admin/cib/resource_arguments.hpp"
 #include "cli/compat/pcs/capabilities.hpp"
 #include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/emulated_version.hpp"

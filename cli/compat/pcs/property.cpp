@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "cli/cib_admin/run_edit.hpp"
+#include "cli/admin/cib/run_edit.hpp"
 #include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/config_commands.hpp"
 #include "cli/compat/pcs/config_json.hpp"

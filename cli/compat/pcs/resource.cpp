@@ -17,7 +17,7 @@
 #include "cli/compat/pcs/resource_state.hpp"
 #include "cli/compat/pcs/resource_update.hpp"
 #include "cli/compat/pcs/status.hpp"
-#include "cli/resource_admin/enable_manage.hpp"
+#include "cli/admin/resource/enable_manage.hpp"
 #include "cli/session/move_simulation.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"

@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "cli/admin/resource/describe_agent.hpp"
 #include "cli/compat/pcs/manual.hpp"
-#include "cli/resource_admin/describe_agent.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "resmgr/metadata/catalogue.hpp"

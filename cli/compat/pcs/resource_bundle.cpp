@@ -1,7 +1,7 @@
 // Parses the `pcs resource bundle` commands. resmgr/edit/bundles implements the edits.
 #include "cli/compat/pcs/resource_bundle.hpp"
 
-#include "cli/cib_admin/run_edit.hpp"
+#include "cli/admin/cib/run_edit.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "common/message/codes/pcs.hpp"

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "cli/cib_admin/run_edit.hpp"
-#include "cli/cluster_admin/web_certificate.hpp"
+#include "cli/admin/cib/run_edit.hpp"
+#include "cli/admin/cluster/web_certificate.hpp"
 #include "cli/compat/pcs/emulated_version.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"

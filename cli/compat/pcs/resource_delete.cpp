@@ -6,10 +6,10 @@
 
 #include <fmt/format.h>
 
-#include "cli/cib_admin/change_summary.hpp"
-#include "cli/cib_admin/run_edit.hpp"
+#include "cli/admin/cib/change_summary.hpp"
+#include "cli/admin/cib/run_edit.hpp"
+#include "cli/admin/resource/run_procedure.hpp"
 #include "cli/compat/pcs/manual.hpp"
-#include "cli/resource_admin/run_procedure.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "resmgr/edit/removal.hpp"
 #include "resmgr/procedure/deletion.hpp"

@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "cli/cib_admin/run_edit.hpp"
+#include "cli/admin/cib/run_edit.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "common/base/text.hpp"

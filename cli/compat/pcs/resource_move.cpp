@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "cli/cib_admin/change_summary.hpp"
-#include "cli/cib_admin/run_edit.hpp"
-#include "cli/resource_admin/run_procedure.hpp"
+#include "cli/admin/cib/change_summary.hpp"
+#include "cli/admin/cib/run_edit.hpp"
+#include "cli/admin/resource/run_procedure.hpp"
 #include "cli/session/move_simulation.hpp"
 #include "cli/session/resource_location.hpp"
 #include "common/base/text.hpp"

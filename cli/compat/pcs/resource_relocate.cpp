@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "cli/admin/resource/run_procedure.hpp"
 #include "cli/compat/pcs/manual.hpp"
-#include "cli/resource_admin/run_procedure.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"

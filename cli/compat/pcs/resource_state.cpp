@@ -6,10 +6,10 @@
 
 #include <fmt/format.h>
 
+#include "cli/admin/resource/recovery.hpp"
+#include "cli/admin/resource/run_agent.hpp"
 #include "cli/compat/pcs/arguments.hpp"
 #include "cli/compat/pcs/manual.hpp"
-#include "cli/resource_admin/recovery.hpp"
-#include "cli/resource_admin/run_agent.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/pcs.hpp"

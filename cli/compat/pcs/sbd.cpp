@@ -1,16 +1,16 @@
-// The arguments and the output formats of `pcs stonith sbd`. cli/sbd_admin performs the operations.
+// The arguments and the output formats of `pcs stonith sbd`. cli/admin/sbd performs the operations.
 #include <map>
 
+#include "cli/admin/sbd/confirm.hpp"
+#include "cli/admin/sbd/devices.hpp"
+#include "cli/admin/sbd/enable.hpp"
+#include "cli/admin/sbd/node_requests.hpp"
+#include "cli/admin/sbd/reconfigure.hpp"
+#include "cli/admin/sbd/report.hpp"
+#include "cli/admin/sbd/settings.hpp"
+#include "cli/admin/sbd/watchdogs.hpp"
 #include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/manual.hpp"
-#include "cli/sbd_admin/confirm.hpp"
-#include "cli/sbd_admin/devices.hpp"
-#include "cli/sbd_admin/enable.hpp"
-#include "cli/sbd_admin/node_requests.hpp"
-#include "cli/sbd_admin/reconfigure.hpp"
-#include "cli/sbd_admin/report.hpp"
-#include "cli/sbd_admin/settings.hpp"
-#include "cli/sbd_admin/watchdogs.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/sbd_command.hpp"

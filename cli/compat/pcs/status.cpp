@@ -8,12 +8,12 @@
 
 #include <fmt/format.h>
 
-#include "cli/cluster_admin/config_target.hpp"
-#include "cli/cluster_admin/vip_cluster.hpp"
+#include "cli/admin/cluster/config_target.hpp"
+#include "cli/admin/cluster/vip_cluster.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/status_filter.hpp"
 #include "cli/compat/pcs/status_nodes_json.hpp"
-#include "cli/node_admin/node_status.hpp"
+#include "cli/admin/node/node_status.hpp"
 #include "cli/reports/quorum_text.hpp"
 #include "cli/reports/service_summary.hpp"
 #include "cli/session/session.hpp"

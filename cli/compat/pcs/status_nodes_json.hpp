@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/node_admin/node_status.hpp"
+#include "cli/admin/node/node_status.hpp"
 
 namespace relevo::cli::pcs {
 

@@ -1,5 +1,5 @@
 // Parses the `pcs tag` commands. resmgr/edit/tags implements the edits.
-#include "cli/cib_admin/run_edit.hpp"
+#include "cli/admin/cib/run_edit.hpp"
 #include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/config_commands.hpp"
 #include "cli/compat/pcs/config_json.hpp"

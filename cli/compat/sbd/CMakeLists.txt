@@ -1,2 +1,2 @@
-relevo_library(cli_compat_sbd SHELL DEPS relevo_cli_sbd_admin relevo_cli_support relevo_common_base relevo_common_io
+relevo_library(cli_compat_sbd SHELL DEPS relevo_cli_admin_sbd relevo_cli_support relevo_common_base relevo_common_io
   relevo_common_sbd relevo_common_sbd_io)

@@ -6,7 +6,7 @@
 #include <cstdlib>
 #include <map>
 
-#include "cli/sbd_admin/devices.hpp"
+#include "cli/admin/sbd/devices.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"

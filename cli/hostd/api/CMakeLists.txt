@@ -1,5 +1,5 @@
 relevo_library(cli_hostd_api SHELL DEPS relevo_cli_hostd_core relevo_cli_hostd_daemon relevo_cli_hostd_settings
-  relevo_resmgr_procedure relevo_cli_service
+  relevo_resmgr_procedure relevo_cli_plans_service
   relevo_resmgr_fencer relevo_resmgr_forecast
   relevo_cli_hostd_web relevo_cli_session relevo_cli_supervisor relevo_common_base relevo_common_config
   relevo_common_io relevo_common_io_http relevo_common_log relevo_common_message relevo_common_xml

@@ -1,4 +1,4 @@
-// Handles the routes below `services`. The procedures are those of `relevo service` (cli/service).
+// Handles the routes below `services`. The procedures are those of `relevo service` (cli/plans/service).
 #pragma once
 
 #include <string>

@@ -205,7 +205,7 @@ class Operations {
   Operation<Probe, ProbeCounts> read_probe = add({{"drill-probe", "action", "read"}, network, relayed, 5s, quiet});
   Operation<Probe, ProbeCounts> stop_probe = add({{"drill-probe", "action", "stop"}, network, relayed, 5s, quiet});
 
-  // `relevo service`. cli/service/node_protocol.hpp defines the request and the answer. By default, systemd allows 90 s
+  // `relevo service`. cli/plans/service/node_protocol.hpp defines the request and the answer. By default, systemd allows 90 s
   // to stop a unit, and 90 s to start it.
   Operation<json, Text> service = add({{"service"}, child, relayed, 200s});
   Operation<cli::service::LogQuery, cli::service::NodeLog> service_logs =

@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "cli/cluster_admin/vip_cluster.hpp"
+#include "cli/admin/cluster/vip_cluster.hpp"
 #include "cli/import/keepalived/balancing.hpp"
 #include "cli/import/keepalived/import_change.hpp"
 #include "cli/import/keepalived/preflight.hpp"

@@ -11,7 +11,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "cli/cluster_admin/vip_cluster.hpp"
+#include "cli/admin/cluster/vip_cluster.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/settings/settings.hpp"
 #include "cli/import/keepalived/apply.hpp"

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "cli/import/keepalived/plan.hpp"
-#include "cli/run_file/file.hpp"
+#include "cli/plans/run/file.hpp"
 
 namespace relevo::cli::keepalived {
 

@@ -2,5 +2,5 @@ relevo_library(cli_import_pacemaker SHELL DEPS relevo_cli_supervisor relevo_cli_
   relevo_common_config relevo_common_config_edit relevo_common_io relevo_common_xml relevo_resmgr_cib relevo_resmgr_edit
   relevo_resmgr_explain relevo_resmgr_metadata relevo_resmgr_model relevo_resmgr_scheduler relevo_resmgr_status
   nlohmann_json::nlohmann_json
-  relevo_cli_doctor relevo_cli_sbd_admin relevo_resmgr_doctor
+  relevo_cli_diagnosis_doctor relevo_cli_admin_sbd relevo_resmgr_doctor
   relevo_resmgr_secrets_store relevo_resmgr_takeover)

@@ -6,13 +6,13 @@
 #include <map>
 #include <set>
 
-#include "cli/doctor/storage.hpp"
+#include "cli/admin/sbd/devices.hpp"
+#include "cli/diagnosis/doctor/storage.hpp"
 #include "cli/import/pacemaker/boot_settings.hpp"
 #include "cli/import/pacemaker/placement.hpp"
 #include "cli/import/pacemaker/sbd_checks.hpp"
 #include "cli/import/pacemaker/secret_files.hpp"
 #include "cli/import/pacemaker/stack.hpp"
-#include "cli/sbd_admin/devices.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"

@@ -1,7 +1,7 @@
 // Applies the rules of `pcs stonith sbd enable` to a migration, and adds those that concern the sbd daemon.
 #include "cli/import/pacemaker/sbd_checks.hpp"
 
-#include "cli/sbd_admin/checks.hpp"
+#include "cli/admin/sbd/checks.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/migrate.hpp"
 #include "resmgr/cib/properties.hpp"

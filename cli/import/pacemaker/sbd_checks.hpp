@@ -3,8 +3,8 @@
 
 #include <string>
 
+#include "cli/admin/sbd/node_report.hpp"
 #include "cli/import/pacemaker/checks.hpp"
-#include "cli/sbd_admin/node_report.hpp"
 
 namespace relevo::cli::migrate {
 

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <ctime>
 
-#include "cli/sbd_admin/node_report.hpp"
-#include "cli/sbd_admin/pause.hpp"
+#include "cli/admin/sbd/node_report.hpp"
+#include "cli/admin/sbd/pause.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/migrate.hpp"
 #include "resmgr/cib/properties.hpp"

@@ -5,13 +5,13 @@
 #include <filesystem>
 #include <set>
 
+#include "cli/admin/sbd/cluster.hpp"
 #include "cli/import/pacemaker/boot_settings.hpp"
 #include "cli/import/pacemaker/interruptible_wait.hpp"
 #include "cli/import/pacemaker/placement.hpp"
 #include "cli/import/pacemaker/sbd_checks.hpp"
 #include "cli/import/pacemaker/sbd_steps.hpp"
 #include "cli/import/pacemaker/token.hpp"
-#include "cli/sbd_admin/cluster.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"

@@ -1,7 +1,7 @@
 // Reads any bytes as the facts of two hosts, and judges them.
 #include <cstdlib>
 
-#include "cli/doctor/codec.hpp"
+#include "cli/diagnosis/doctor/codec.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
 

@@ -1,5 +1,5 @@
 // Uses any bytes as every file and every program output that the checks of a service read.
-#include "cli/trial/plan/findings.hpp"
+#include "cli/diagnosis/trial/plan/findings.hpp"
 #include "resmgr/doctor/configuration_test.hpp"
 #include "resmgr/doctor/containers.hpp"
 #include "resmgr/doctor/firewall_rules.hpp"

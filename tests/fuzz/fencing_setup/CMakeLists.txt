@@ -1,1 +1,1 @@
-relevo_fuzz(fencing_setup SOURCES fuzz_fencing_setup.cpp DEPS relevo_cli_fencing_plan)
+relevo_fuzz(fencing_setup SOURCES fuzz_fencing_setup.cpp DEPS relevo_cli_plans_fencing)

@@ -2,8 +2,8 @@
 #include <cstdint>
 #include <cstdlib>
 
-#include "cli/fencing_plan/devices.hpp"
-#include "cli/fencing_plan/hosts.hpp"
+#include "cli/plans/fencing/devices.hpp"
+#include "cli/plans/fencing/hosts.hpp"
 #include "common/base/address.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);

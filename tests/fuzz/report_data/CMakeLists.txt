@@ -1,1 +1,1 @@
-relevo_fuzz(report_data SOURCES fuzz_report_data.cpp DEPS relevo_cli_cluster_report_content)
+relevo_fuzz(report_data SOURCES fuzz_report_data.cpp DEPS relevo_cli_diagnosis_report_content)

@@ -1,7 +1,7 @@
 // Parses any bytes as the report data of another host, and as a log. The result must always be valid report data.
 #include <cstdlib>
 
-#include "cli/cluster_report/content/log_filter.hpp"
+#include "cli/diagnosis/report/content/log_filter.hpp"
 #include "common/base/text.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);

@@ -62,7 +62,7 @@ def relevo_commands(words: list[str]) -> Iterator[str]:
 def hidden_commands() -> Iterator[str]:
     """Yields the commands that have no summary in their command table. No help text lists them."""
     yield from relevo_commands(["pcsd"])
-    for path in [SOURCE / "cli/main.cpp", SOURCE / "cli/supervisor/supervisor.cpp", SOURCE / "cli/cluster_admin/dlm_stop.cpp", *SOURCE.glob("cli/commands/**/*.cpp")]:
+    for path in [SOURCE / "cli/main.cpp", SOURCE / "cli/supervisor/supervisor.cpp", SOURCE / "cli/admin/cluster/dlm_stop.cpp", *SOURCE.glob("cli/commands/**/*.cpp")]:
         for word in re.findall(rf'(?:(?<!\w)\{{|[Cc]ommand\()\s*"({WORD})", ""[,)]', path.read_text()):
             yield "relevo " + PARENTS.get(path.name, f"{path.parent.name} ") + word
 

@@ -2,5 +2,5 @@
 foreach(scenario evidence limits findings)
   add_test(NAME system.trial.${scenario} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/trial.py ${scenario})
   set_tests_properties(system.trial.${scenario} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS system
-    ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support:${CMAKE_SOURCE_DIR}/tests/system/units")
+    ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support:${CMAKE_SOURCE_DIR}/tests/system/services")
 endforeach()

@@ -1,3 +1,3 @@
-relevo_library(cli_compat_pacemaker_crm_simulate SHELL DEPS relevo_cli_compat_tool relevo_cli_session relevo_cli_simulation
+relevo_library(cli_compat_pacemaker_crm_simulate SHELL DEPS relevo_cli_compat_tool relevo_cli_session relevo_cli_diagnosis_simulation
   relevo_common_base relevo_common_io relevo_resmgr_cib relevo_resmgr_scheduler)
 target_compile_definitions(relevo_cli_compat_pacemaker_crm_simulate PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

@@ -1,4 +1,4 @@
-// Runs crm_simulate: passes its options to cli/simulation, and implements --profile.
+// Runs crm_simulate: passes its options to cli/diagnosis/simulation, and implements --profile.
 #include "cli/compat/pacemaker/crm_simulate/simulate.hpp"
 
 #include <algorithm>
@@ -11,8 +11,8 @@
 #include "cli/compat/pacemaker/crm_simulate/simulate_options.hpp"
 #include "cli/compat/tool/command_line.hpp"
 #include "cli/compat/tool/no_effect.hpp"
+#include "cli/diagnosis/simulation/simulation.hpp"
 #include "cli/session/cib_input.hpp"
-#include "cli/simulation/simulation.hpp"
 #include "cli/support/commands.hpp"
 #include "common/base/text.hpp"
 #include "common/io/huge_pages.hpp"

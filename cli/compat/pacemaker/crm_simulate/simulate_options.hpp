@@ -1,7 +1,7 @@
 // The command-line options of crm_simulate, as documented in crm_simulate(8) of Pacemaker 2.1.5.
 #pragma once
 
-#include "cli/simulation/simulation.hpp"
+#include "cli/diagnosis/simulation/simulation.hpp"
 #include "cli/support/options.hpp"
 
 namespace relevo::cli::crm_simulate {

@@ -1,4 +1,4 @@
-// The verdicts for a service of several units. tests/system/unit_guard starts and stops them under a real systemd.
+// The verdicts for a service of several units. tests/system/services starts and stops them under a real systemd.
 #include <catch2/catch.hpp>
 
 #include "common/message/codes/unit_guard.hpp"

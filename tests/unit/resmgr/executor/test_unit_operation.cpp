@@ -1,4 +1,5 @@
-// Operations on systemd units: the calls that each one makes, and its verdict. tests/system/units uses a real systemd.
+// Operations on systemd units: the calls that each one makes, and its verdict. tests/system/services uses a real
+// systemd.
 #include <catch2/catch.hpp>
 
 #include "resmgr/executor/outcome.hpp"

@@ -2,7 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "cli/import/pacemaker/sbd_checks.hpp"
-#include "tests/unit/cli/sbd_admin/samples.hpp"
+#include "tests/unit/cli/admin/sbd/samples.hpp"
 
 using namespace relevo;
 using namespace relevo::cli::migrate;

@@ -1,0 +1,19 @@
+// Runs the procedures of cli/plans/service for a command. Each function prints the messages, and returns the exit code.
+#pragma once
+
+#include <string>
+
+#include "cli/plans/service/procedure.hpp"
+#include "cli/session/session.hpp"
+
+namespace relevo::cli::cluster_admin {
+
+/// Runs a procedure. For a preview, it shows the plan of the change that the procedure ends with.
+int run_or_preview(session::Session& session, procedure::StepMachine& procedure, service::Mode mode);
+/// Changes the service `name`. With an empty name, it adds a service.
+int update_service(session::Session& session, const std::string& name, const service::Request& request,
+                   service::Mode mode = service::Mode::apply);
+/// Stops and deletes a service.
+int remove_service(session::Session& session, const std::string& name, service::Mode mode);
+
+}  // namespace relevo::cli::cluster_admin

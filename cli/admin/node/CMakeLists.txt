@@ -1,0 +1,3 @@
+relevo_library(cli_admin_node SHELL DEPS relevo_cli_admin_cib relevo_cli_session relevo_cli_supervisor
+  relevo_cli_support relevo_common_base relevo_common_io relevo_common_xml relevo_resmgr_cib relevo_resmgr_client
+  relevo_resmgr_edit relevo_resmgr_status)

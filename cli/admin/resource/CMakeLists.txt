@@ -1,0 +1,5 @@
+relevo_library(cli_admin_resource SHELL DEPS relevo_cli_admin_cib relevo_cli_session relevo_cli_support
+  relevo_resmgr_procedure relevo_resmgr_cib_attributes relevo_resmgr_history
+  relevo_common_base relevo_common_io relevo_common_xml relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_edit
+  relevo_resmgr_metadata relevo_resmgr_model relevo_resmgr_scheduler relevo_resmgr_status
+  relevo_resmgr_rules relevo_resmgr_status_pacemaker)

@@ -1,4 +1,0 @@
-relevo_library(cli_cib_admin SHELL DEPS relevo_cli_session relevo_cli_support relevo_common_base relevo_common_io
-  relevo_resmgr_procedure
-  relevo_common_xml relevo_resmgr_cib relevo_resmgr_cib_attributes relevo_resmgr_client relevo_resmgr_edit
-  relevo_resmgr_cib_offline relevo_resmgr_explain relevo_resmgr_manifest_state relevo_resmgr_model relevo_resmgr_status)

@@ -1,1 +1,0 @@
-relevo_library(cli_cluster_report_content PURE DEPS relevo_common_base relevo_resmgr_model nlohmann_json::nlohmann_json)

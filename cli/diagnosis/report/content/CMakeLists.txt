@@ -1,0 +1,1 @@
+relevo_library(cli_diagnosis_report_content PURE DEPS relevo_common_base relevo_resmgr_model nlohmann_json::nlohmann_json)

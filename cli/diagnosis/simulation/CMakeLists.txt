@@ -1,0 +1,3 @@
+relevo_library(cli_diagnosis_simulation SHELL DEPS relevo_cli_session relevo_cli_support relevo_common_base relevo_common_io
+  relevo_common_xml relevo_resmgr_cib relevo_resmgr_cib_offline relevo_resmgr_client relevo_resmgr_explain relevo_resmgr_model relevo_resmgr_rules
+  relevo_resmgr_scheduler relevo_resmgr_status relevo_resmgr_status_pacemaker)

@@ -1,0 +1,2 @@
+relevo_library(cli_diagnosis_trial SHELL DEPS relevo_cli_diagnosis_doctor relevo_cli_hostd_client relevo_cli_diagnosis_trial_plan relevo_cli_diagnosis_trial_sandbox
+  nlohmann_json::nlohmann_json)

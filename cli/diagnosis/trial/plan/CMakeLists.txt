@@ -1,0 +1,2 @@
+relevo_library(cli_diagnosis_trial_plan PURE DEPS relevo_cli_hostd_protocol relevo_cli_plans_service relevo_common_base relevo_resmgr_doctor
+  relevo_resmgr_edit relevo_resmgr_model relevo_resmgr_scheduler relevo_resmgr_takeover nlohmann_json::nlohmann_json)

@@ -1,0 +1,3 @@
+relevo_library(cli_diagnosis_trial_sandbox SHELL DEPS relevo_cli_diagnosis_doctor relevo_cli_support relevo_cli_diagnosis_trial_plan relevo_common_io
+  relevo_common_net relevo_common_systemd relevo_resmgr_client relevo_resmgr_metadata relevo_resmgr_unit_guard_host
+  nlohmann_json::nlohmann_json)

@@ -1,0 +1,11 @@
+// Starts the resources of a trial, and judges them.
+#pragma once
+
+#include "cli/diagnosis/trial/plan/order.hpp"
+
+namespace relevo::cli::trial {
+
+/// Warning: call this only inside the sandbox. It starts units and adds addresses.
+[[nodiscard]] Outcome start_resources(const Order& order);
+
+}  // namespace relevo::cli::trial

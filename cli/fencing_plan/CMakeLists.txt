@@ -1,2 +1,0 @@
-relevo_library(cli_fencing_plan PURE DEPS relevo_common_base relevo_common_config relevo_common_xml relevo_resmgr_cib
-  relevo_resmgr_doctor relevo_resmgr_edit relevo_resmgr_forecast relevo_resmgr_model relevo_resmgr_scheduler)

@@ -1,0 +1,2 @@
+relevo_library(cli_plans_run PURE DEPS relevo_common_base relevo_common_config relevo_common_health relevo_common_xml
+  relevo_resmgr_cib relevo_resmgr_edit relevo_resmgr_edit_vip relevo_resmgr_manifest relevo_resmgr_model)

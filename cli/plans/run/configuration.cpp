@@ -1,0 +1,240 @@
+// Every edit gives the same result when it is repeated, so an unchanged address keeps its definition and is not moved.
+#include "cli/plans/run/configuration.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <set>
+
+#include "cli/plans/run/agreement.hpp"
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/edit/vip/checks.hpp"
+#include "resmgr/edit/vip/elements.hpp"
+#include "resmgr/edit/vip/new_address.hpp"
+
+namespace relevo::cli::run_file {
+namespace {
+
+namespace vip = edit::vip;
+
+constexpr const char *record_set = "relevo-run", *record_name = "relevo-run-file", *history_name = "relevo-run-earlier";
+constexpr std::size_t max_earlier_files = 64;
+constexpr int preference_step = 100;
+
+edit::NewResource resource_of(const std::string& address, const AddressGroup& group) {
+  return vip::new_address(vip::parse_address_argument(address).value_or(vip::AddressArgument{}),
+                          group.runs_without_quorum ? vip::QuorumNeed::never : vip::QuorumNeed::from_three_nodes);
+}
+
+std::string constraint_id(const std::string& name) { return fmt::format("{}-{}", record_set, name); }
+
+bool is_follower(const cib::Document& document, const std::string& id) {
+  return !xml::child(document.section("constraints"), "rsc_colocation", constraint_id(id + "-together")).empty();
+}
+
+/// Returns the resource ID of the group's leader. The other addresses are colocated with the leader.
+///
+/// An existing resource is preferred. A new leader could start on another node and move the running addresses there.
+std::string leader_of(const cib::Document& document, const AddressGroup& group) {
+  const auto leader = std::ranges::min(group.addresses, {}, [&](const std::string& address) {
+    const auto id = resource_of(address, group).id;
+    return std::pair(xml::find(document.section("resources"), "primitive", id).empty(), is_follower(document, id));
+  });
+  return resource_of(leader, group).id;
+}
+
+std::set<std::string> ids_of(const File& file) {
+  std::set<std::string> ids;
+  for (const auto& group : file.groups)
+    for (const auto& address : group.addresses) ids.insert(resource_of(address, group).id);
+  return ids;
+}
+
+std::string recorded_value(const cib::Document& document, const char* name) {
+  const auto set = xml::child(document.section("crm_config"), "cluster_property_set", record_set);
+  return std::string(xml::attribute_or(set.find_child_by_attribute("nvpair", "name", name), "value"));
+}
+
+void set_property(edit::Draft& draft, const std::string& set_id, const std::string& name, const std::string& value) {
+  const auto set = vip::element(draft.section("crm_config"), "cluster_property_set", set_id);
+  auto pair = set.find_child_by_attribute("nvpair", "name", name.c_str());
+  if (!pair) pair = vip::element(set, "nvpair", set_id + "-" + name);
+  xml::set_attribute(pair, "name", name);
+  xml::set_attribute(pair, "value", value);
+}
+
+/// Adds an empty value for each of these names that `pairs` lacks, so that update_block() removes it.
+edit::Pairs replacing(edit::Pairs pairs, std::initializer_list<std::string> names) {
+  for (const auto& name : names)
+    if (edit::value_or(pairs, name).empty()) pairs.emplace_back(name, "");
+  return pairs;
+}
+
+void write_address(edit::Draft& draft, const std::string& address, const AddressGroup& group, int stickiness) {
+  auto wanted = resource_of(address, group);
+  auto primitive = xml::find(draft.section("resources"), "primitive", wanted.id);
+  if (!primitive) primitive = vip::element(draft.section("resources"), "primitive", wanted.id);
+  vip::set_primitive(primitive, "heartbeat", "IPaddr2");
+  if (!group.nic.empty()) wanted.parameters.emplace_back("nic", group.nic);
+  wanted.meta.emplace_back("resource-stickiness", std::to_string(stickiness));
+  edit::update_block(draft, primitive, "instance_attributes", replacing(wanted.parameters, {"nic", "cidr_netmask"}));
+  edit::update_block(draft, primitive, "meta_attributes",
+                     replacing(wanted.meta, {vip::quorum_meta(vip::QuorumNeed::never).first,
+                                             vip::quorum_meta(vip::QuorumNeed::from_three_nodes).first}));
+}
+
+/// Returns the ID of the constraint.
+std::string write_constraint(edit::Draft& draft, const char* tag, const std::string& name,
+                             const edit::Pairs& attributes) {
+  const auto constraint = vip::element(draft.section("constraints"), tag, constraint_id(name));
+  for (const auto& [key, value] : attributes) xml::set_attribute(constraint, key, value);
+  return constraint_id(name);
+}
+
+int highest_preference(const AddressGroup& group) {
+  return preference_step * static_cast<int>(group.preferred_nodes.size());
+}
+
+/// Returns the IDs of the constraints.
+std::set<std::string> write_preferences(edit::Draft& draft, const AddressGroup& group, const std::string& leader) {
+  std::set<std::string> written;
+  auto score = highest_preference(group);
+  for (const auto& node : group.preferred_nodes) {
+    written.insert(write_constraint(draft, "rsc_location", fmt::format("{}-on-{}", leader, node),
+                                    {{"rsc", leader}, {"node", node}, {"score", std::to_string(score)}}));
+    score -= preference_step;
+  }
+  return written;
+}
+
+/// Returns the IDs of the group's constraints.
+std::set<std::string> write_group(edit::Draft& draft, const AddressGroup& group, const std::string& leader) {
+  // A former follower has no check rule yet, so its preferences alone would move it to a node whose checks fail.
+  const bool waits_for_rule = !group.checks.empty() && is_follower(draft.document(), leader);
+  auto written = waits_for_rule ? std::set<std::string>() : write_preferences(draft, group, leader);
+  // Without any stickiness, the scheduler could move the group to balance a new one.
+  const int stickiness = group.stays ? highest_preference(group) + preference_step : 1;
+  for (const auto& address : group.addresses) {
+    const auto id = resource_of(address, group).id;
+    // The stickiness of a colocated resource would count toward that of the leader.
+    write_address(draft, address, group, id == leader ? stickiness : 0);
+    if (id != leader)
+      written.insert(write_constraint(draft, "rsc_colocation", id + "-together",
+                                      {{"rsc", id}, {"with-rsc", leader}, {"score", "INFINITY"}}));
+  }
+  std::vector<std::string> scripts;
+  scripts.reserve(group.checks.size());
+  for (const auto& check : group.checks) scripts.push_back(vip::script_for(check).value_or(""));
+  if (!scripts.empty() || !vip::checks_of(draft.document(), leader).empty()) vip::set_checks(draft, leader, scripts);
+  return written;
+}
+
+Result<cib::Document> applied(const cib::Document& document, const edit::Draft& draft, WallTime now) {
+  return cib::apply(document, {draft.operations(), "", "run", "root", now}).map([](cib::Applied result) {
+    return std::move(result.document);
+  });
+}
+
+}  // namespace
+
+std::string cluster_conf_text(const File& file, const std::string& uuid, std::uint64_t version) {
+  auto text = fmt::format("totem {{\n  version: 2\n  config_version: {}\n  cluster_name: {}\n", version, file.name);
+  if (!uuid.empty()) text += fmt::format("  cluster_uuid: {}\n", uuid);
+  if (file.profile != File().profile) text += fmt::format("  profile: {}\n", file.profile);
+  for (std::size_t link = 0; link < file.nodes.begin()->second.size(); ++link)
+    text += fmt::format("  interface {{\n    linknumber: {}\n    mcastport: {}\n  }}\n", link, file.port + link);
+  text += "}\nnodelist {\n";
+  for (const auto& [name, addresses] : file.nodes) {
+    text += fmt::format("  node {{\n    nodeid: {}\n    name: {}\n", node_id(name).value, name);
+    for (std::size_t link = 0; link < addresses.size(); ++link)
+      text += fmt::format("    ring{}_addr: {}\n", link, addresses[link]);
+    text += "  }\n";
+  }
+  return text + fmt::format("}}\nquorum {{\n  provider: corosync_votequorum\n{}}}\nlogging {{\n  to_syslog: no\n}}\n",
+                            file.nodes.size() == 2 ? "  two_node: 1\n" : "");
+}
+
+std::string agreed_text(const cib::Document& document) { return recorded_value(document, record_name); }
+
+bool was_replaced(const cib::Document& document, const std::string& digest) {
+  return std::ranges::count(words(recorded_value(document, history_name)), digest) != 0;
+}
+
+std::optional<File> agreed_file(const cib::Document& document) {
+  auto file = parse(agreed_text(document), "");
+  return file ? std::optional(std::move(*file)) : std::nullopt;
+}
+
+void write_file(edit::Draft& draft, const File& file) {
+  const auto before = agreed_file(draft.document()).value_or(File());
+  auto removed = ids_of(before);
+  for (const auto& id : ids_of(file)) removed.erase(id);
+  std::set<std::string> written, former_leaders;
+  for (const auto& group : before.groups)
+    if (!group.checks.empty()) former_leaders.insert(leader_of(draft.document(), group));
+  for (const auto& group : file.groups) {
+    const auto leader = leader_of(draft.document(), group);
+    written.merge(write_group(draft, group, leader));
+    former_leaders.erase(leader);
+  }
+  for (const auto& id : former_leaders) vip::set_checks(draft, id, {});
+  std::vector<std::string> obsolete;
+  for (const auto& constraint : draft.section("constraints").children()) {
+    const auto id = vip::id_of(constraint);
+    if ((id.starts_with(record_set) && !written.contains(id)) ||
+        removed.contains(std::string(xml::attribute_or(constraint, "rsc"))))
+      obsolete.push_back(id);
+  }
+  for (const auto& id : obsolete) vip::remove_by_id(draft.section("constraints"), id);
+  // The cluster stops a deleted address as an orphan.
+  for (const auto& id : removed) vip::remove_by_id(draft.section("resources"), id);
+  const auto old_text = agreed_text(draft.document()), text = shared_text(file);
+  if (!old_text.empty() && old_text != text) {
+    auto earlier = words(digest_of(old_text) + " " + recorded_value(draft.document(), history_name));
+    earlier.resize(std::min(earlier.size(), max_earlier_files));
+    set_property(draft, record_set, history_name, join(earlier, " "));
+  }
+  set_property(draft, record_set, record_name, text);
+}
+
+std::vector<std::string> addresses_without_check_rule(const cib::Document& document, const File& file) {
+  std::vector<std::string> ids;
+  for (const auto& group : file.groups)
+    if (auto id = group.checks.empty() ? "" : leader_of(document, group);
+        !id.empty() && !vip::checks_of(document, id).empty() && !vip::has_check_constraint(document, id))
+      ids.push_back(std::move(id));
+  return ids;
+}
+
+void add_check_rule(edit::Draft& draft, const File& file, const std::string& id) {
+  vip::add_check_constraint(draft, id);
+  for (const auto& group : file.groups)
+    if (std::ranges::any_of(group.addresses, [&](const auto& one) { return resource_of(one, group).id == id; }))
+      write_preferences(draft, group, id);
+}
+
+std::uint64_t first_config_version(const File& file, FirstCib kind) {
+  constexpr auto range = agreed_config_version / 2;
+  const auto digest = digest_of(cluster_conf_text(file, "", 0));
+  std::uint64_t number = 0;
+  std::from_chars(digest.data(), digest.data() + digest.size(), number, 16);
+  return number % range + (kind == FirstCib::with_addresses ? range : 0);
+}
+
+Result<cib::Document> first_cib(const File& file, FirstCib kind, WallTime now) {
+  const cib::Document nothing;
+  edit::Draft base(nothing);
+  set_property(base, "cib-bootstrap-options", "stonith-enabled", "false");
+  // With fewer than three nodes in its CIB, a lone node would start the addresses without quorum.
+  for (const auto& [name, addresses] : file.nodes)
+    xml::set_attribute(vip::element(base.section("nodes"), "node", std::to_string(node_id(name).value)), "uname", name);
+  auto empty = applied(nothing, base, now);
+  if (!empty || kind == FirstCib::empty) return empty;
+  edit::Draft draft(*empty);
+  write_file(draft, file);
+  // The node may lack the quorum to add the rules later.
+  for (const auto& id : addresses_without_check_rule(draft.document(), file)) vip::add_check_constraint(draft, id);
+  return applied(*empty, draft, now);
+}
+
+}  // namespace relevo::cli::run_file

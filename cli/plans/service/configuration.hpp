@@ -1,0 +1,62 @@
+// Finds the services in a configuration. A service is a set of ordinary resources with the meta attribute
+// relevo-service, so it is found again after an export and an apply, and after its resources were edited.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "cli/plans/service/request.hpp"
+#include "common/base/result.hpp"
+#include "resmgr/cib/document.hpp"
+
+namespace relevo::cli::service {
+
+/// The meta attribute of a unit's resource that has the derived start and stop timeouts, such as `100s 270s`.
+/// An operation with another timeout was set by the administrator, so an update keeps it.
+inline constexpr const char* derived_timeouts_attribute = "relevo-derived-timeouts";
+/// The suffix of the ID of a set of meta attributes that exists only during an update.
+inline constexpr const char* temporary_set_suffix = "-during-update";
+
+/// The resource of one unit that the user has named.
+struct ServiceUnit {
+  std::string id, name;
+  std::vector<std::string> members{};  ///< includes `name`; empty if the unit has no start guard yet
+  std::chrono::milliseconds start_timeout{}, stop_timeout{};
+  bool has_derived_start = false, has_derived_stop = false;
+};
+
+/// A configured service. Each ID is empty if the service has no such resource.
+struct Service {
+  Definition definition;
+  std::string unit_id, address_id;  ///< of the first unit and the first address
+  std::string group_id, clone_id, file_system_id, gateway_id;
+  /// These lists have the order of the lists in `definition`.
+  std::vector<ServiceUnit> units;
+  std::vector<std::string> address_ids, check_ids;
+  /// The primitives that `relevo service` has created. It includes an address unless that existed before.
+  std::vector<std::string> primitives;
+  bool is_changing = false;  ///< an update is in progress, or was interrupted
+
+  /// Returns the primitives that must run on the active node, in the order of their start.
+  [[nodiscard]] Names parts() const;
+  /// Returns the unit whose resource has this ID, or null.
+  [[nodiscard]] const ServiceUnit* unit_with_id(std::string_view id) const;
+  /// Returns whether all units have a start guard. A service of release 0.3.0 has none until it is updated.
+  [[nodiscard]] bool is_guarded() const;
+};
+
+/// Returns all services, in the order of the configuration.
+[[nodiscard]] std::vector<Service> find_services(const cib::Document& document);
+/// Returns the service that has this name, unit or group. Errors: not_found.
+Result<Service> find_service(const cib::Document& document, const std::string& name);
+/// Returns the service that the request changes. It has no units if the request adds a new one. Errors: not_found.
+Result<Service> service_of(const cib::Document& document, const Request& request);
+
+/// Returns the resource with this ID, or an empty node.
+[[nodiscard]] pugi::xml_node resource_element(const cib::Document& document, const std::string& id);
+/// Returns the first operation of a primitive for this action, or an empty node.
+[[nodiscard]] pugi::xml_node operation_element(const pugi::xml_node& primitive, const char* action);
+/// Returns the name of the service that has created the resource, or an empty string.
+[[nodiscard]] std::string owner_of(const pugi::xml_node& resource);
+
+}  // namespace relevo::cli::service

@@ -1,0 +1,432 @@
+// The sequence of steps that adds or updates a service. rollout.cpp commits the change, and summary.cpp describes it.
+#include "cli/plans/service/procedure.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "cli/plans/service/creation.hpp"
+#include "cli/plans/service/preconditions.hpp"
+#include "cli/plans/service/rollout.hpp"
+#include "cli/plans/service/summary.hpp"
+#include "common/base/address.hpp"
+#include "common/base/text.hpp"
+#include "common/message/codes/doctor.hpp"
+#include "common/message/codes/service.hpp"
+#include "common/message/codes/service_update.hpp"
+#include "resmgr/model/unit_name.hpp"
+#include "resmgr/procedure/failed_action.hpp"
+
+namespace relevo::cli::service {
+namespace {
+
+using procedure::Observation;
+
+/// Replaces each alias in the request by the primary name of its unit. Returns whether the request has changed.
+bool resolve_aliases(Request& request, const UnitSets& sets, Summary& summary) {
+  const auto before = request;
+  const auto resolve = [&](std::string& typed) {
+    const auto set = sets.find(model::full_unit_name(typed));
+    if (set == sets.end() || set->first == set->second.members.front()) return;
+    typed = set->second.members.front();
+    summary.info.push_back(msg::service_update::alias_resolved(set->first, typed));
+  };
+  resolve(request.unit);
+  std::ranges::for_each(request.units, resolve);
+  std::ranges::for_each(request.add_units, resolve);
+  return request != before;
+}
+
+/// Returns the port for an HTTP check that has only a path: 80, unless the service listens only on other ports.
+std::uint16_t http_port(const NodeReport& active) {
+  const auto other = std::ranges::find_if(active.open_ports, [](auto port) { return port != 443; });
+  return other == active.open_ports.end() || std::ranges::count(active.open_ports, 80) != 0 ? 80 : *other;
+}
+
+class Update final : public procedure::StepMachine {
+ public:
+  Update(Request request, Environment environment, Mode mode)
+      : request_(std::move(request)), environment_(std::move(environment)), mode_(mode) {
+    // Release 0.3.0 reads only `unit` and `vip`.
+    if (request_.unit.empty() && request_.units.size() == 1) request_.unit = std::exchange(request_.units, {}).front();
+    if (request_.vip.empty() && request_.vips.size() == 1) request_.vip = std::exchange(request_.vips, {}).front();
+  }
+
+  Step next(const cib::Document& document, const forecast::Conditions& conditions, const Outcome& outcome) override {
+    if (const auto& error = outcome.read_error) return unknown_outcome(*error);
+    conditions_ = conditions;
+    auto step = advance({document, conditions.now}, outcome);
+    step.info = std::exchange(summary_.info, {});
+    step.warnings = std::exchange(summary_.warnings, {});
+    return step;
+  }
+
+ private:
+  enum class Stage : std::uint8_t {
+    beginning,
+    checking,
+    preparing,
+    changing,
+    settling,
+    inspecting,
+    connecting,
+    trying,
+    reverting,
+    restoring
+  };
+
+  Step advance(const Observation& state, const Outcome& outcome) {
+    const auto reports = [&] { return reports_of(outcome, prediction_.nodes); };
+    switch (stage_) {
+      case Stage::beginning:
+        return begin(state);
+      case Stage::checking:
+        return outcome.has_succeeded() ? after_check(state, reports()) : failure_step(outcome.cause());
+      case Stage::preparing:
+        return after_prepare(state, reports());
+      case Stage::changing:
+        // Before the first commit, the request is validated against the other client's change.
+        if (inverses_.empty() && outcome.kind == Outcome::Kind::conflict)
+          return should_retry(outcome, conflicts_) ? begin_change(state) : restore_units(state, outcome.cause().reason);
+        return continue_change(state, outcome);
+      case Stage::settling:
+        if (!outcome.has_succeeded() && !outcome.has_timed_out()) return revert(state, outcome.cause());
+        return outcome.has_timed_out() && state.now().at < deadline_ ? short_wait_step() : inspect(state);
+      case Stage::inspecting:
+        return after_inspection(state, reports());
+      case Stage::connecting:
+        return finish(state, reports());
+      case Stage::trying:
+        summary_.add_trials(reports());
+        return {};
+      case Stage::reverting:
+        return continue_revert(state, outcome);
+      case Stage::restoring:
+        break;
+    }
+    return report_revert(state, join_messages(reported_problems(reports()), "\n"));
+  }
+
+  [[nodiscard]] const std::string& name() const { return wanted_.definition.name; }
+  [[nodiscard]] bool is_new() const { return original_.units.empty(); }
+  [[nodiscard]] bool adds(const ServiceUnit& unit) const { return !is_listed(original_.definition.units, unit.name); }
+
+  [[nodiscard]] Step unknown_outcome(const Error& cause) const {
+    return failure_step({msg::service::outcome_unknown(cause.reason, name()), cause.kind});
+  }
+
+  /// A copy keeps serving on a node where the cluster would start it anyway. For a new service it is reloaded, because
+  /// its configuration has often changed since the package started it. In an update, that could restart the units that
+  /// require it. A copy that runs without its file system must stop.
+  [[nodiscard]] NodeUnit treatment_of(const ServiceUnit& unit, const std::string& node) {
+    NodeUnit order{unit.members.empty() ? Names{unit.name} : unit.members};
+    for (const auto& member : order.members) {
+      if (checked_[node].states[member].is_enabled) order.enabled.push_back(member);
+      if (checked_[node].states[member].is_active) order.active.push_back(member);
+    }
+    const bool is_needed =
+        is_listed(prediction_.unit_nodes, node) && wanted_.definition.file_system == original_.definition.file_system;
+    if (is_new() && is_needed)
+      order.copy = RunningCopy::reload;
+    else if (adds(unit) && (!is_needed || order.active.empty()))
+      order.copy = RunningCopy::stop;
+    return order;
+  }
+
+  Step ask_nodes(Stage stage, NodeAction action) {
+    NodeRequest common{.action = action,
+                       .request = request_,
+                       .service = name(),
+                       .ports = active_.ports,
+                       .udp_ports = active_.udp_ports,
+                       .holder = address_node_};
+    for (const auto& unit : original_.definition.units)
+      if (!is_listed(wanted_.definition.units, unit)) common.released_units.push_back(unit);
+    common.is_settled = wanted_.definition.units == original_.definition.units &&
+                        wanted_.definition.file_system == original_.definition.file_system;
+    std::map<std::string, NodeRequest> requests;
+    for (const auto& node : prediction_.nodes) {
+      auto& request = requests[node] = common;
+      request.holds_address = node == address_node_;
+      for (const auto& unit : wanted_.units)
+        if (action != NodeAction::restore || adds(unit)) request.units.push_back(treatment_of(unit, node));
+    }
+    stage_ = stage;
+    return node_step(requests);
+  }
+
+  void report_copies(const MessageCode<2>& disabled, const MessageCode<2>& stopped) {
+    for (const auto& unit : wanted_.units) {
+      const auto report = [&](const MessageCode<2>& message, const auto& applies) {
+        auto nodes = prediction_.nodes;
+        std::erase_if(nodes, [&](const auto& node) { return !applies(treatment_of(unit, node)); });
+        if (!nodes.empty()) summary_.info.push_back(message(unit.name, join(nodes, ", ")));
+      };
+      report(disabled, [](const NodeUnit& one) { return !one.enabled.empty(); });
+      report(stopped, [](const NodeUnit& one) { return !one.active.empty() && one.copy == RunningCopy::stop; });
+      if (mode_ == Mode::preview)
+        report(msg::service::would_reload,
+               [](const NodeUnit& one) { return !one.active.empty() && one.copy == RunningCopy::reload; });
+    }
+  }
+
+  /// The result of a request in one version of the configuration.
+  struct Target {
+    Service current;
+    edit::EditResult change;
+    cib::Document document;
+  };
+
+  /// Derives the configuration that the request leads to, and sets `wanted_`.
+  Result<Target> derive(const Observation& state, const edit::AddressProbe& probe = {}) {
+    auto current = service_of(state.document(), request_);
+    if (!current) return pass(current.error());
+    auto change = add_service(state.document(), request_, environment_.load_metadata, probe, sets_);
+    if (!change.errors.empty()) return fail(ErrorKind::invalid, join_messages(change.errors, "\n"));
+    auto applied = cib::apply(state.document(), {change.operations, "", "", "", state.now().at});
+    if (!applied) return pass(applied.error());
+    auto wanted = find_service(applied->document, parse_request(request_, change, current->definition).name);
+    if (!wanted) return pass(wanted.error());
+    wanted_ = std::move(*wanted);
+    return Target{std::move(*current), std::move(change), std::move(applied->document)};
+  }
+
+  Step begin(const Observation& state) {
+    auto target = derive(state, std::exchange(environment_.probe_address, {}));
+    if (!target) return failure_step(target.error());
+    original_ = target->current;
+    was_running_ = status_of(state, original_).state == "running";
+    summary_.warnings = std::move(target->change.warnings);
+    auto prediction = check_cluster(state.document(), wanted_.definition, target->change.operations, *conditions_);
+    if (!prediction) return failure_step(prediction.error());
+    prediction_ = std::move(*prediction);
+    if (const auto allowed = check_change(state, original_, prediction_); !allowed)
+      return failure_step(allowed.error());
+    return ask_nodes(Stage::checking, NodeAction::check);
+  }
+
+  [[nodiscard]] Step refuse(const UserMessage& problems) const {
+    const bool may_lack_address = !problems.find(msg::doctor::bind_address_missing).empty() ||
+                                  !problems.find(msg::doctor::fix_configuration).empty();
+    const auto all = join_messages(
+        {problems, may_lack_address ? nonlocal_bind_advice(wanted_.definition, checked_) : UserMessage()}, "\n");
+    return failure_step(
+        Error(is_new() ? msg::service::checks_failed(name(), all) : msg::service_update::checks_failed(name(), all)));
+  }
+
+  Step after_check(const Observation& state, NodeReports reports) {
+    checked_ = std::move(reports);
+    sets_ = merged_unit_sets(checked_);
+    if (!std::exchange(has_resolved_aliases_, true) && resolve_aliases(request_, sets_, summary_)) {
+      sets_.clear();
+      return begin(state);
+    }
+    judge_legacy_nodes(request_, wanted_.definition, checked_);
+    auto problems = reported_problems(checked_);
+    std::ranges::copy(compare_nodes(wanted_.definition, checked_), std::back_inserter(problems));
+    std::ranges::copy(required_unit_problems(state, original_, wanted_.definition, sets_),
+                      std::back_inserter(problems));
+    if (!problems.empty()) return refuse(join_messages(problems, "\n"));
+    const auto target = derive(state);
+    if (!target) return failure_step(target.error());
+    summary_.add_node_warnings(checked_);
+    if (target->change.operations.empty()) summary_.info.push_back(msg::service::already_added(name()));
+    summary_.info.push_back(msg::service::checked(join(wanted_.definition.units, ", "), join(prediction_.nodes, ", ")));
+    summary_.add_units(target->document, wanted_, sets_);
+    if (!is_new()) summary_.add_disruption(status_of(state, original_), wanted_.definition, prediction_.address_node);
+    // The ports of the units are known only when they run, so such a check is added in a second pass.
+    const bool needs_port =
+        request_.http.starts_with('/') && std::ranges::none_of(original_.definition.checks, &HealthCheck::is_http);
+    if (mode_ == Mode::apply) {
+      if (needs_port) http_path_ = std::exchange(request_.http, {});
+      return ask_nodes(Stage::preparing, NodeAction::prepare);
+    }
+    report_copies(msg::service::would_disable, msg::service::would_stop);
+    if (needs_port) summary_.info.push_back(msg::service_update::would_find_port());
+    return {.edit = {preview_operations(state, original_, target->document, wanted_)}};
+  }
+
+  Step after_prepare(const Observation& state, const NodeReports& reports) {
+    if (const auto problems = reported_problems(reports); !problems.empty())
+      return restore_units(state, join_messages(problems, "\n"));
+    report_copies(msg::service::disabled, msg::service::stopped_copies);
+    return begin_change(state);
+  }
+
+  Step begin_change(const Observation& state) {
+    const auto target = derive(state);
+    if (!target) return revert(state, target.error());
+    // The nodes were checked and prepared for the service as it was then.
+    if (inverses_.empty() && target->current.definition != original_.definition)
+      return restore_units(state, msg::service_update::changed_by_other());
+    if (target->change.operations.empty()) return settle(state);
+    stage_ = Stage::changing;
+    rollout_.emplace(state, target->current, target->document, wanted_, Rollout::Purpose::change);
+    return continue_change(state, {});
+  }
+
+  Step continue_change(const Observation& state, const Outcome& outcome) {
+    const bool is_first = inverses_.empty();
+    auto step = rollout_->next(state, outcome, inverses_);
+    if (is_first && !inverses_.empty())
+      summary_.info.push_back(is_new() ? msg::service::created(join(wanted_.primitives, ", "))
+                                       : msg::service_update::applying(name()));
+    if (step.kind != Step::Kind::failed) return step.is_last() ? inspect(state) : step;
+    const bool has_unit_failed =
+        std::ranges::any_of(
+            wanted_.units,
+            [&](const auto& unit) { return !procedure::failed_action(state.document(), unit.id, "start").empty(); }) ||
+        !step.error.reason.find(msg::service::failed_after_start).empty();
+    const auto advice = has_unit_failed ? nonlocal_bind_advice(wanted_.definition, checked_) : UserMessage();
+    return revert(state, {join_messages({step.error.reason, advice}, "\n"), step.error.kind});
+  }
+
+  Step settle(const Observation& state) {
+    stage_ = Stage::settling;
+    deadline_ = WallTime{state.now().at.seconds + transition_limit_of(wanted_).count()};
+    return short_wait_step();
+  }
+
+  Step inspect(const Observation& state) {
+    const auto status = status_of(state, wanted_);
+    address_node_ = status.node;
+    stopped_resource_ = status.stopped_resource;
+    return ask_nodes(Stage::inspecting, NodeAction::inspect);
+  }
+
+  Step after_inspection(const Observation& state, NodeReports reports) {
+    // The ports of a unit that was not running before are known only now.
+    auto problems = compare_nodes(wanted_.definition, reports);
+    if (rollout_) problems.push_back(rollout_->first_failure(state));
+    if (const auto all = join_messages(problems, "\n"); !all.empty()) return revert(state, Error(all));
+    // Another event has moved the service during the inspection.
+    if (const auto status = status_of(state, wanted_);
+        status.node != address_node_ || status.stopped_resource != stopped_resource_)
+      return settle(state);
+    active_ = reports.contains(address_node_) ? reports.at(address_node_) : NodeReport();
+    if (active_.is_legacy) active_.ports[wanted_.definition.address] = active_.open_ports;
+    if (!http_path_.empty()) return add_http_check(state);
+    inspected_ = std::move(reports);
+    const bool has_ports = !active_.udp_ports.empty() ||
+                           std::ranges::any_of(active_.ports, [](const auto& one) { return !one.second.empty(); });
+    return has_ports ? ask_nodes(Stage::connecting, NodeAction::connect) : finish(state, {});
+  }
+
+  Step add_http_check(const Observation& state) {
+    if (rollout_ && rollout_->is_uncertain(state.document()))
+      return unknown_outcome(Error(msg::service_update::changed_by_other()));
+    // Release 0.3.0 compares each request with the whole service, so the request of an addition stays complete.
+    if (!request_.service.empty()) request_ = {.service = name()};
+    const auto target = parse_ip(wanted_.definition.address, http_port(active_));
+    const auto url = (target ? "http://" + to_string(*target) : "http ") + std::exchange(http_path_, {});
+    if (request_.service.empty())
+      request_.http = url;
+    else
+      request_.add_checks = {url};
+    summary_.info.push_back(msg::service_update::adding_check(url));
+    return begin_change(state);
+  }
+
+  /// What fails here is not a fault of the configuration, so the service stays.
+  Step finish(const Observation& state, NodeReports connected) {
+    std::erase_if(connected, [](const auto& one) { return one.second.is_legacy; });
+    const auto status = status_of(state, wanted_);
+    summary_.add_node_warnings(inspected_);
+    if (!is_new()) summary_.add_differences(original_.definition, wanted_.definition);
+    auto problems = reported_problems(inspected_);
+    std::ranges::copy(reported_problems(connected), std::back_inserter(problems));
+    if (status.state == "disabled")
+      summary_.info.push_back(msg::service_update::stays_stopped(name()));
+    else if (!status.stopped_resource.empty())
+      problems.push_back(msg::service::not_started(status.stopped_resource));
+    if (!problems.empty()) return failure_step(Error(msg::service::not_running(name(), join_messages(problems, "\n"))));
+    if (status.state == "disabled") return {};
+    if (const auto blocked = summary_.judge_blocked_ports(wanted_.definition, active_, connected); !blocked.empty())
+      return failure_step(Error(msg::service_update::port_blocked(name(), status.node, blocked)));
+    summary_.add_result(status, active_, nonlocal_bind_advice(wanted_.definition, checked_));
+    if (prediction_.lacks_fencing && !wanted_.definition.everywhere)
+      summary_.warnings.push_back(msg::service::unfenced());
+    std::erase_if(prediction_.nodes, [&](const auto& node) { return checked_[node].is_legacy; });
+    return prediction_.nodes.empty() ? Step() : ask_nodes(Stage::trying, NodeAction::trial);
+  }
+
+  Step revert(const Observation& state, const Error& cause) {
+    // A commit that can still be applied forbids a restore, which would start a second copy.
+    if (rollout_ && rollout_->is_uncertain(state.document())) return unknown_outcome(cause);
+    if (inverses_.empty()) return restore_units(state, cause.reason);
+    failure_ = cause.reason;
+    summary_.info.push_back(msg::service::reverting());
+    const auto previous =
+        operations_of(state.document(), {inverses_.rbegin(), inverses_.rend()}).and_then([&](auto operations) {
+          return cib::apply(state.document(), {std::move(operations), "", "", "", state.now().at});
+        });
+    if (!previous) return revert_failed(previous.error());
+    // After the stop phase, a renamed service still has its previous name.
+    const auto current = find_service(state.document(), name()).value_or(original_);
+    stage_ = Stage::reverting;
+    rollout_.emplace(state, current, previous->document, original_, Rollout::Purpose::revert);
+    return continue_revert(state, {});
+  }
+
+  Step continue_revert(const Observation& state, const Outcome& outcome) {
+    auto step = rollout_->next(state, outcome, inverses_);
+    if (step.kind == Step::Kind::failed) return revert_failed(step.error);
+    return step.is_last() ? restore_units(state, failure_) : step;
+  }
+
+  [[nodiscard]] Step revert_failed(const Error& error) const {
+    return failure_step(Error(is_new() ? msg::service::not_reverted(name(), failure_, error.reason)
+                                       : msg::service_update::not_reverted(name(), failure_, error.reason)));
+  }
+
+  Step restore_units(const Observation& state, UserMessage cause) {
+    failure_ = std::move(cause);
+    // If another client has added one of the units meanwhile, a restore would start a second copy.
+    for (const auto& unit : wanted_.units)
+      if (adds(unit) && find_service(state.document(), unit.name)) return failure_step(Error(failure_));
+    const bool has_new_units = std::ranges::any_of(wanted_.units, [&](const auto& unit) { return adds(unit); });
+    return has_new_units ? ask_nodes(Stage::restoring, NodeAction::restore) : report_revert(state, {});
+  }
+
+  [[nodiscard]] Step report_revert(const Observation& state, const UserMessage& problems) {
+    if (is_new())
+      return failure_step(Error(problems.empty() ? msg::service::reverted(name(), failure_)
+                                                 : msg::service::not_restored(name(), failure_, problems)));
+    if (!problems.empty()) summary_.warnings.push_back(problems);
+    if (const auto stopped = status_of(state, original_).stopped_resource; was_running_ && !stopped.empty())
+      summary_.warnings.push_back(msg::service::not_started(stopped));
+    return failure_step(Error(msg::service_update::reverted(original_.definition.name, failure_)));
+  }
+
+  Request request_;
+  Environment environment_;
+  Mode mode_;
+  std::optional<forecast::Conditions> conditions_;  ///< of the current call of next()
+  Stage stage_ = Stage::beginning;
+  Service original_, wanted_;  ///< before and after the run; the first is empty for a new service
+  bool was_running_ = false, has_resolved_aliases_ = false;
+  std::string http_path_;  ///< of a check whose port is not known yet
+  Prediction prediction_;
+  UnitSets sets_;
+  NodeReports checked_, inspected_;  ///< before and after the change
+  NodeReport active_;                ///< the inspection of the node with the addresses
+  std::optional<Rollout> rollout_;
+  Names inverses_;  ///< the patches that revert the commits of this run
+  int conflicts_ = 0;
+  WallTime deadline_{};
+  std::string address_node_, stopped_resource_;  ///< at the start of the inspection
+  UserMessage failure_;                          ///< why the run is reverting its changes
+  Summary summary_;                              ///< for the next step
+};
+
+}  // namespace
+
+std::unique_ptr<procedure::StepMachine> addition(Request request, Environment environment, Mode mode) {
+  return std::make_unique<Update>(std::move(request), std::move(environment), mode);
+}
+
+std::unique_ptr<procedure::StepMachine> update(std::string name, Request request, Environment environment, Mode mode) {
+  request.service = std::move(name);
+  return std::make_unique<Update>(std::move(request), std::move(environment), mode);
+}
+
+}  // namespace relevo::cli::service

@@ -1,0 +1,47 @@
+// The step machines behind `relevo service add`, `update` and `remove`.
+//
+// An addition and an update have the same steps:
+//
+//   1. Check the request, the cluster and every node. A failure changes nothing.
+//   2. Disable the units on every node, and stop the copies of new units that the cluster would not keep.
+//   3. Commit the phases of the change (see phases.hpp), and wait for each.
+//   4. Verify the start guards, and test the ports from another node.
+//   5. Run the trial start on the other nodes. Its failure is only a warning.
+//
+// After a failure in steps 2 to 4, the procedure restores the previous configuration and the state of the units.
+// A blocked port reverts nothing. A repeated run completes an interrupted one.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+
+#include "cli/plans/service/request.hpp"
+#include "resmgr/edit/addresses.hpp"
+#include "resmgr/procedure/step.hpp"
+
+namespace relevo::cli::service {
+
+using procedure::Outcome;
+using procedure::Step;
+
+/// What an addition or an update needs from its host. Its next() calls the two functions, which can block.
+struct Environment {
+  edit::MetadataLoader load_metadata;
+  edit::AddressProbe probe_address;
+};
+
+/// Whether a procedure changes anything. A preview ends with `done` after the checks. That step has the change in
+/// `edit`, and describes the changes to the units in `info`.
+enum class Mode : std::uint8_t { apply, preview };
+
+/// Returns the procedure that adds a service, or extends it if it exists.
+[[nodiscard]] std::unique_ptr<procedure::StepMachine> addition(Request request, Environment environment,
+                                                               Mode mode = Mode::apply);
+/// Returns the procedure that changes the service `name`. It sets `request.service`.
+[[nodiscard]] std::unique_ptr<procedure::StepMachine> update(std::string name, Request request, Environment environment,
+                                                             Mode mode = Mode::apply);
+/// Returns the procedure that stops and deletes a service. A failure of its step `ask_nodes` is only a warning.
+[[nodiscard]] std::unique_ptr<procedure::StepMachine> removal(std::string name);
+
+}  // namespace relevo::cli::service

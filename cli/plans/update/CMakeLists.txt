@@ -1,0 +1,2 @@
+relevo_library(cli_plans_update PURE DEPS relevo_cli_hostd_protocol relevo_common_base relevo_resmgr_cib
+  relevo_resmgr_forecast relevo_resmgr_scheduler nlohmann_json::nlohmann_json)

@@ -1,6 +1,0 @@
-relevo_library(cli_sbd_admin SHELL DEPS relevo_cli_hostd_client relevo_cli_hostd_protocol relevo_cli_session
-  relevo_cli_supervisor relevo_cli_support relevo_common_base relevo_common_config relevo_common_config_edit
-  relevo_common_io relevo_common_sbd relevo_common_sbd_io relevo_common_watchdog relevo_common_watchdog_io
-  relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_edit nlohmann_json::nlohmann_json
-  relevo_cli_cib_admin relevo_common_xml
-  relevo_resmgr_scheduler)

@@ -1,2 +1,0 @@
-relevo_library(cli_trial SHELL DEPS relevo_cli_doctor relevo_cli_hostd_client relevo_cli_trial_plan relevo_cli_trial_sandbox
-  nlohmann_json::nlohmann_json)

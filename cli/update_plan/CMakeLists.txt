@@ -1,2 +1,0 @@
-relevo_library(cli_update_plan PURE DEPS relevo_cli_hostd_protocol relevo_common_base relevo_resmgr_cib
-  relevo_resmgr_forecast relevo_resmgr_scheduler nlohmann_json::nlohmann_json)

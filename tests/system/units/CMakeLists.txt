@@ -1,6 +1,0 @@
-# `make test-services` also runs web.py with --full.
-foreach(test units web events journal dlm_stop)
-  add_test(NAME system.units.${test} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/${test}.py)
-  set_tests_properties(system.units.${test} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS system
-    ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
-endforeach()

@@ -1,0 +1,1 @@
+relevo_test(cluster_admin SOURCES test_membership_check.cpp DEPS relevo_cli_admin_cluster nlohmann_json::nlohmann_json)

@@ -1,0 +1,1 @@
+relevo_test(unit_witness_admin SOURCES test_witness_admin.cpp DEPS relevo_cli_admin_witness nlohmann_json::nlohmann_json)

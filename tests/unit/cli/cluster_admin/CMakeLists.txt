@@ -1,1 +1,0 @@
-relevo_test(cluster_admin SOURCES test_membership_check.cpp DEPS relevo_cli_cluster_admin nlohmann_json::nlohmann_json)

@@ -1,1 +1,0 @@
-relevo_test(unit_cluster_report SOURCES test_content.cpp DEPS relevo_cli_cluster_report_content)

@@ -1,0 +1,1 @@
+relevo_test(unit_cluster_report SOURCES test_content.cpp DEPS relevo_cli_diagnosis_report_content)

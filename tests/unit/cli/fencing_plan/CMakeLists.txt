@@ -1,1 +1,0 @@
-relevo_test(unit_fencing_plan SOURCES test_fencing_plan.cpp test_reboot_check.cpp DEPS relevo_cli_fencing_plan)

@@ -1,0 +1,1 @@
+relevo_test(unit_fencing_plan SOURCES test_fencing_plan.cpp test_reboot_check.cpp DEPS relevo_cli_plans_fencing)

@@ -1,0 +1,75 @@
+// The file of `relevo run`: its errors, its CIB and the rules of agreement.
+#include <catch2/catch.hpp>
+
+#include "cli/plans/run/agreement.hpp"
+#include "cli/plans/run/configuration.hpp"
+#include "common/message/codes/run.hpp"
+#include "common/xml/tree.hpp"
+
+namespace relevo::cli::run_file::file_test {
+namespace {
+
+constexpr const char *two_nodes = "{a: 10.0.0.1, b: 10.0.0.2}",
+                     *three_nodes = "{a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3}";
+
+Result<File> file_with(const char* nodes, const char* addresses = "[10.0.0.9]") {
+  return parse(fmt::format("relevo: 1\nnodes: {}\naddresses: {}\n", nodes, addresses), "run.yaml");
+}
+
+}  // namespace
+
+TEST_CASE("a mistake in the file of 'relevo run' is reported with its cause") {
+  const auto [nodes, addresses, cause] = GENERATE(table<const char*, const char*, const char*>({
+      {"{}", "[]", "'nodes' has the wrong form"},
+      {"{a: host}", "[]", "not an IP address"},
+      {"{'a b': 10.0.0.1}", "[]", "not a valid name"},
+      {"{a: 10.0.0.1, A: 10.0.0.2}", "[]", "cannot distinguish"},
+      {"{a: 10.0.0.1, b: 'fd00::2'}", "[]", "IP version"},
+      {two_nodes, "[10.0.0.1]", "appears twice"},
+      {two_nodes, "[127.0.0.1]", "unicast"},
+      {two_nodes, "[{address: 10.0.0.9, prefer: c}]", "not listed"},
+      {two_nodes, "[{address: 10.0.0.9, check: tcp 80}]", "unknown key 'check'"},
+      {two_nodes, "[{address: 10.0.0.9, stay: maybe}]", "stay: true"},
+      {two_nodes, "[{nic: eth0}]", "wrong form"},
+  }));
+  const auto file = file_with(nodes, addresses);
+  REQUIRE(!file);
+  CHECK_THAT(file.error().reason.text(), Catch::Contains(cause) && Catch::Contains("run.yaml"));
+}
+
+TEST_CASE("removing an address from the file of 'relevo run' leaves nothing of it in the CIB") {
+  const auto before =
+      file_with(two_nodes, "[10.0.0.9, {address: [10.0.0.7, 10.0.0.8], prefer: b, checks: tcp 80}]").value();
+  const auto document = first_cib(before, FirstCib::with_addresses, {}).value();
+  edit::Draft draft(document);
+  write_file(draft, before);
+  CHECK(draft.operations().empty());
+  write_file(draft, file_with(two_nodes).value());
+  const auto fresh = first_cib(file_with(two_nodes).value(), FirstCib::with_addresses, {}).value();
+  for (const auto* section : {"resources", "constraints"})
+    CHECK(xml::print(draft.document().section(section)) == xml::print(fresh.section(section)));
+  CHECK(was_replaced(draft.document(), digest_of(shared_text(before))));
+}
+
+TEST_CASE("a file is applied only if it is new, all online nodes have it, and the cluster keeps its quorum") {
+  const auto current = config::parse_cluster_config(cluster_conf_text(file_with(two_nodes).value(), "", 0), "").value();
+  const auto file = file_with(three_nodes).value();
+  const auto digest = digest_of(shared_text(file));
+  const auto is_new = announcement(digest, true), is_old = announcement(digest, false);
+  const auto obstacle = [&](const Partition& partition) {
+    const auto agreed = check_agreement(current, file, partition);
+    return agreed ? UserMessage() : agreed.error().reason;
+  };
+  CHECK(obstacle({{"a", "b"}, true, {{"a", is_new}, {"b", is_old}}}).empty());
+  CHECK(obstacle({{"a", "b"}, true, {{"a", is_new}}}) == msg::run::nodes_differ("b"));
+  CHECK(obstacle({{"a", "b"}, true, {{"a", is_old}, {"b", is_old}}}) == msg::run::file_superseded());
+  CHECK(obstacle({{"a", "b"}, false, {{"a", is_new}, {"b", is_new}}}) == msg::run::no_quorum());
+  CHECK(obstacle({{"a"}, true, {{"a", is_new}}}) == msg::run::quorum_would_be_lost());
+  CHECK(!check_transition(current, file_with("{a: 10.0.0.1, c: 10.0.0.3}").value()));
+  CHECK(!check_transition(current, file_with("{a: 10.0.0.1, b: 10.0.0.3}").value()));
+  auto other_port = file;
+  ++other_port.port;
+  CHECK(!check_transition(current, other_port));
+}
+
+}  // namespace relevo::cli::run_file::file_test

@@ -1,1 +1,0 @@
-relevo_test(unit_sbd_admin SOURCES test_checks.cpp test_node_files.cpp DEPS relevo_cli_sbd_admin nlohmann_json::nlohmann_json)

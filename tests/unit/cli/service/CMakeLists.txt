@@ -1,2 +1,0 @@
-relevo_test(unit_cli_service SOURCES test_lifecycle.cpp test_service.cpp test_unit_set.cpp DEPS relevo_cli_service
-  nlohmann_json::nlohmann_json)

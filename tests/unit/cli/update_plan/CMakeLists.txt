@@ -1,1 +1,0 @@
-relevo_test(unit_update_plan SOURCES test_update_plan.cpp DEPS relevo_cli_update_plan nlohmann_json::nlohmann_json)

@@ -1,1 +1,0 @@
-relevo_test(unit_witness_admin SOURCES test_witness_admin.cpp DEPS relevo_cli_witness_admin nlohmann_json::nlohmann_json)
