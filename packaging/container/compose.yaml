@@ -1,7 +1,7 @@
 # Runs `relevo run` with Docker Compose. The directory /etc/relevo must contain run.yaml and authkey.
 services:
   relevo:
-    image: localhost/relevo:0.4.0
+    image: localhost/relevo:0.5.0
     container_name: relevo
     pull_policy: never
     restart: always

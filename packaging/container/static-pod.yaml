@@ -10,7 +10,7 @@ spec:
   priorityClassName: system-node-critical
   containers:
     - name: relevo
-      image: localhost/relevo:0.4.0
+      image: localhost/relevo:0.5.0
       imagePullPolicy: Never
       securityContext:
         readOnlyRootFilesystem: true

@@ -13,6 +13,7 @@
 #include "resmgr/cib/apply.hpp"
 #include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/client/access.hpp"
+#include "resmgr/model/feature_level.hpp"
 #include "resmgr/model/fence.hpp"
 #include "resmgr/model/health.hpp"
 #include "resmgr/model/holds.hpp"
@@ -35,6 +36,11 @@ struct Snapshot {
   std::vector<Fence> fences{};  ///< what was fenced, the newest first, at most 500
   model::Holds holds{};         ///< the volatile holds that the node knows; earlier releases send none
   std::vector<attributes::PrivateAttribute> private_attributes{};  ///< of all nodes; they are not in `cib`
+  /// The lowest protocol level among the members. It is 0 if this node is not synced, or runs a release before 0.5.
+  std::uint8_t feature_level = 0;
+
+  /// Returns whether a command may write the forms that release 0.4.0 cannot read.
+  [[nodiscard]] bool all_members_run_0_5() const { return feature_level >= model::level_of_0_5; }
 };
 
 /// A request to set or remove a transient node attribute.

@@ -232,6 +232,7 @@ json to_json(const Snapshot& snapshot) {
            {"quorate", snapshot.quorate}, {"synced", snapshot.synced},         {"idle", snapshot.idle},
            {"fences", std::move(fences)}};
   put_message(out, "quorum_reason", "typed_quorum_reason", snapshot.quorum_reason);
+  if (snapshot.feature_level != 0) out["feature_level"] = snapshot.feature_level;
   if (snapshot.holds != model::Holds{}) out["holds"] = holds_json(snapshot.holds);
   for (const auto& [node, name, value] : snapshot.private_attributes)
     out["private_attributes"].push_back({{"node", node}, {"name", name}, {"value", value}});
@@ -247,6 +248,7 @@ Snapshot snapshot_from(const json& value) {
   snapshot.quorum_reason = get_message(value, "quorum_reason", "typed_quorum_reason");
   snapshot.synced = flag_of(value, "synced");
   snapshot.idle = flag_of(value, "idle");
+  snapshot.feature_level = static_cast<std::uint8_t>(number_of(value, "feature_level"));
   if (const auto* fences = member(value, "fences"); fences != nullptr && fences->is_array())
     for (const auto& fence : *fences) snapshot.fences.push_back(fence_from(fence));
   if (const auto* holds = member(value, "holds")) snapshot.holds = holds_from(*holds);

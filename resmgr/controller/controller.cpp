@@ -71,6 +71,7 @@ Snapshot Controller::Impl::snapshot() const {
   s.idle = synced && replica.is_idle();
   s.fences = replica.fences().records();
   if (synced) s.holds = leader.holds(replica, is_dc(), pause.last_step());
+  if (synced) s.feature_level = replica.level();
   return s;
 }
 

@@ -302,6 +302,7 @@ struct Snapshot {
   std::vector<attributes::PrivateAttribute> private_attributes{};  ///< only tools that ask for them read these
   model::Holds holds{};          ///< the volatile holds that this node knows; empty while it is not synced
   bool has_local_state = false;  ///< `cib` includes local changes that the cluster has not confirmed
+  std::uint8_t feature_level = 0;
 };
 struct Cleaned {
   struct Item {

@@ -86,7 +86,7 @@ Result<controller::Request> request_from(const ReceivedRequest& received, const 
 json snapshot_json(controller::Snapshot s) {
   auto out = to_json(Snapshot{{}, std::move(s.local_node), std::move(s.dc), s.quorate,
                               std::move(s.quorum_reason), s.synced, s.idle, std::move(s.fences), std::move(s.holds),
-                              std::move(s.private_attributes)});
+                              std::move(s.private_attributes), s.feature_level});
   out["cib"] = std::move(s.cib);  // to_json() would copy it
   return out;
 }

@@ -98,6 +98,7 @@ Result<controller::Snapshot> readable_snapshot(const controller::Controller& con
   shown.quorate = whole.quorate;
   shown.synced = whole.synced;
   shown.idle = whole.idle;
+  shown.feature_level = whole.feature_level;
   if (policy.may_read_all_of(document->section("status"))) copy_fencing_state(whole, shown);
   for (const auto& resource : whole.holds.refused_resources)
     if (xml::find(view.section("resources"), "primitive", resource)) shown.holds.refused_resources.insert(resource);

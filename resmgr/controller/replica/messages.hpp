@@ -17,7 +17,7 @@ namespace relevo::controller {
 
 /// The protocol level of this release. The members follow the rules of the lowest level among them.
 /// docs/internals/controller.md, "Two releases", lists what each level adds.
-inline constexpr std::uint8_t own_level = 5;
+inline constexpr std::uint8_t own_level = 6;
 /// The level of the previous release. This release never synchronizes with a member of a lower level.
 inline constexpr std::uint8_t oldest_level = 4;
 /// From this level on, the CIB shows distrusted fence devices, no edit erases an unclean node, and the shutdown locks of
