@@ -107,6 +107,23 @@ function(relevo_test name)
   endif()
 endfunction()
 
+# relevo_system_test(name SCRIPT [ARGUMENT...] [TIMEOUT seconds] [IMPORTS directory...]): adds the test system.<name>.
+# SCRIPT is a Python script, relative to the current directory. The default TIMEOUT is 600.
+# The script can import the modules of its own directory, of tests/support, and of the IMPORTS, which are below tests/system.
+function(relevo_system_test name script)
+  cmake_parse_arguments(ARG "" "TIMEOUT" "IMPORTS" ${ARGN})
+  if(NOT ARG_TIMEOUT)
+    set(ARG_TIMEOUT 600)
+  endif()
+  cmake_path(ABSOLUTE_PATH script NORMALIZE)
+  list(TRANSFORM ARG_IMPORTS PREPEND ${CMAKE_SOURCE_DIR}/tests/system/)
+  list(PREPEND ARG_IMPORTS ${CMAKE_SOURCE_DIR}/tests/support)
+  list(JOIN ARG_IMPORTS ":" python_path)
+  add_test(NAME system.${name} COMMAND python3 ${script} ${ARG_UNPARSED_ARGUMENTS})
+  set_tests_properties(system.${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${ARG_TIMEOUT} LABELS system
+    ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${python_path}")
+endfunction()
+
 # relevo_fuzz(name SOURCES fuzz_x.cpp DEPS ...): adds a fuzz target whose corpus is tests/fuzz/corpus/<name>.
 # With RELEVO_FUZZ (clang), this builds a libFuzzer program. Otherwise the target is part of fuzz_replay, and a test replays the corpus.
 function(relevo_fuzz name)

@@ -1,17 +1,11 @@
-foreach(scenario refusals unsafe_stores changes moves closing_after_restart lone_removal lowered_votes azure stops recovery node_changes fencing update mixed)
-  add_test(NAME system.witness.${scenario} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/witness_commands.py ${scenario})
-  set_tests_properties(system.witness.${scenario} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS system ENVIRONMENT
-    "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support:${CMAKE_SOURCE_DIR}/tests/system/mixed")
+# `relevo witness`, against real storage servers.
+foreach(scenario IN ITEMS refusals unsafe_stores changes moves closing_after_restart lone_removal lowered_votes azure stops recovery
+                          node_changes fencing update mixed)
+  relevo_system_test(witness.${scenario} witness_commands.py ${scenario} IMPORTS mixed)
 endforeach()
 
-# Short runs. tests/soak/steps.py has the long ones, and the other cases.
-function(witness_failover_test name script)
-  add_test(NAME system.witness.failover.${name} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN})
-  set_tests_properties(system.witness.failover.${name} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77 LABELS system
-    ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support:${CMAKE_SOURCE_DIR}/tests/system/watchdog")
-endfunction()
-
-witness_failover_test(reports reports.py)
+# Failover with a witness. tests/soak/steps.py runs the other cases of failover.py.
 foreach(case IN ITEMS watchdog unfenced stale_node unblock stopped_manager holder_daemons)
-  witness_failover_test(${case} failover.py ${case})
+  relevo_system_test(witness.failover.${case} failover.py ${case} TIMEOUT 300 IMPORTS watchdog)
 endforeach()
+relevo_system_test(witness.failover.reports reports.py TIMEOUT 300 IMPORTS watchdog)
