@@ -38,6 +38,7 @@ struct Request {
   std::vector<std::string> units{}, vips{}, checks{};
   std::vector<std::string> add_units{}, add_vips{}, add_checks{};
   std::vector<std::string> remove_units{}, remove_vips{}, remove_checks{};
+  std::vector<std::string> local_files{};  ///< each has one pattern, or several that are separated by commas
   bool everywhere = false;     ///< run the units on all nodes, and move only the addresses
   bool no_everywhere = false;  ///< run the units only on the node with the addresses
   bool force = false;          ///< create an address even if another host answers for it
@@ -63,6 +64,8 @@ struct Definition {
   std::optional<FileSystem> file_system{};
   /// A timeout that is not set is derived from the units.
   std::optional<std::chrono::milliseconds> start_timeout{}, stop_timeout{};
+  /// The patterns of the files that each node keeps for itself, which the units have in relevo-local-files.
+  std::vector<std::string> local_files{};
   bool operator==(const Definition&) const = default;
 };
 
