@@ -7,6 +7,7 @@
 
 #include "cli/plans/service/status.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/local_data.hpp"
 
 namespace relevo::cli::reports {
 namespace {
@@ -17,6 +18,7 @@ struct SummaryEntry {
   std::string state{}, node{}, stopped_resource{};
   std::vector<const VipStatus*> addresses{};
   std::set<std::string> resources{};
+  std::optional<takeover::LocalData> local_data{};
 };
 
 /// Adds the address, and the other members of its group.
@@ -96,7 +98,11 @@ void add_entry(SummaryEntry entry, const status::ClusterView& cluster, const std
       entry.node.clear();
     }
   }
-  const auto readiness = failover_phrase(entry, failover, problems);
+  auto readiness = failover_phrase(entry, failover, problems);
+  if (entry.local_data) {
+    if (!readiness.empty()) readiness = msg::local_data::readiness(readiness).text();
+    problems.push_back("Note: " + entry.local_data->finding().text());
+  }
   add_failures(entry, cluster, problems);
   if (!entry.stopped_resource.empty() && entry.state != "disabled")
     problems.push_back(fmt::format("Run 'relevo explain {}' to see why it is not running.", entry.stopped_resource));
@@ -116,6 +122,7 @@ ServiceSummary summarize_services(const cib::Document& document, const status::C
   for (const auto& one : service::list_services(document, now)) {
     const bool is_serving = one.state == "running" || one.state == "degraded";
     SummaryEntry entry{one.service.definition.name, one.state, is_serving ? one.node : "", one.stopped_resource};
+    entry.local_data = one.local_data;
     entry.resources.insert(one.service.primitives.begin(), one.service.primitives.end());
     for (const auto& address : addresses)
       if (address.id == one.service.address_id || address.unit_id == one.service.group_id)

@@ -17,6 +17,7 @@ void judge_starts(const Hosts& hosts, WallTime now, Findings& out);
 [[nodiscard]] std::vector<std::string> resources_not_checked(const Hosts& hosts, std::string_view id);
 /// Must run after the other areas, because it omits the warnings of the status that they have reported.
 void judge_cluster(const Input& input, const scheduler::ClusterState& cluster, Findings& out);
+void judge_data(const Hosts& hosts, const scheduler::ClusterState& cluster, Findings& out);
 void judge_storage(const Hosts& hosts, const scheduler::ClusterState& cluster, Findings& out);
 void judge_fencing(const Input& input, const scheduler::ClusterState& cluster, Findings& out);
 void judge_configuration(const Input& input, const scheduler::ClusterState& cluster, Findings& out);

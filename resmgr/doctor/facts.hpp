@@ -147,6 +147,7 @@ struct HostFacts {
   Firewall firewall;
   WitnessFacts witness{};
   std::map<std::string, FirewallFacts> service_firewalls{};  ///< by the resource of a service's unit
+  std::optional<takeover::DataPaths> data{};  ///< what this host has found; an earlier release does not search
 };
 
 /// The facts by host name.

@@ -5,6 +5,7 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/doctor.hpp"
+#include "common/message/codes/local_data.hpp"
 #include "common/message/codes/reachability.hpp"
 #include "common/message/codes/readiness.hpp"
 #include "common/message/codes/witness_report.hpp"
@@ -49,6 +50,7 @@ constexpr Check all_checks[] = {
     {"takeover.firewall", msg::reachability::pass_firewall},
     {"takeover.start", msg::readiness::pass_start},
     {"takeover.differences", msg::readiness::pass_differences},
+    {"takeover.data", msg::local_data::pass},
     {"storage.tools", msg::doctor::pass_tools},
     {"storage.drbd", msg::doctor::pass_drbd},
     {"storage.fstab", msg::doctor::pass_fstab},
@@ -138,6 +140,7 @@ Findings judge(const Input& input, std::string_view only) {
   judge_starts(reporting, input.now.at, problems);
   if (input.cib) {
     const auto cluster = scheduler::read_cluster_state(*input.cib, input.now.at, input.now.utc_offset);
+    judge_data(reporting, cluster, problems);
     judge_storage(reporting, cluster, problems);
     judge_fencing(input, cluster, problems);
     judge_configuration(input, cluster, problems);

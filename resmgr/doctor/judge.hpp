@@ -22,6 +22,7 @@ struct Finding {
   Grade grade = Grade::pass;
   std::string host, resource;  ///< each is empty if the finding is not about one
   UserMessage evidence, remedy;
+  bool is_note = false;  ///< a PASS that the administrator should read; it affects no exit status
 };
 using Findings = std::vector<Finding>;
 

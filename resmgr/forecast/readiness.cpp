@@ -6,6 +6,7 @@
 #include "common/config/cluster_config.hpp"
 #include "common/message/codes/fencing.hpp"
 #include "common/message/codes/forecast.hpp"
+#include "common/message/codes/local_data.hpp"
 #include "common/message/codes/planner.hpp"
 #include "common/message/codes/takeover.hpp"
 #include "common/message/codes/witness.hpp"
@@ -13,6 +14,7 @@
 #include "resmgr/forecast/forecast.hpp"
 #include "resmgr/scheduler/fence_devices/distrust.hpp"
 #include "resmgr/takeover/dependencies.hpp"
+#include "resmgr/takeover/local_data.hpp"
 #include "resmgr/takeover/published_checks.hpp"
 
 namespace relevo::forecast {
@@ -164,7 +166,16 @@ class Assessment {
   std::vector<fencer::DeviceUse> distrusted_;
 };
 
+std::vector<Readiness> with_local_data(const scheduler::ClusterState& cluster, std::vector<Readiness> all) {
+  for (const auto& service : takeover::local_data(cluster))
+    for (auto& one : all)
+      if (service.by_resource.contains(one.resource)) one.local_data = service.by_resource.at(one.resource);
+  return all;
+}
+
 }  // namespace
+
+UserMessage Readiness::noted_reason() const { return local_data.empty() ? reason : msg::local_data::readiness(reason); }
 
 std::vector<Readiness> failovers(const cib::Document& document, const Conditions& conditions, std::size_t work_limit) {
   const auto cluster = scheduler::read_cluster_state(document, conditions.now.at, conditions.now.utc_offset);
@@ -183,7 +194,7 @@ std::vector<Readiness> failovers(const cib::Document& document, const Conditions
     nodes.insert(serving.nodes.begin(), serving.nodes.end());
     resources.emplace(index, std::move(serving));
   }
-  if (is_too_large) return all;
+  if (is_too_large) return with_local_data(cluster, std::move(all));
 
   const Assessment assessment(document, cluster, conditions);
   Answers worst;
@@ -195,7 +206,7 @@ std::vector<Readiness> failovers(const cib::Document& document, const Conditions
       if (!worst.contains(index) || answer.verdict > worst[index].verdict) worst[index] = std::move(answer);
   }
   for (auto& [index, answer] : worst) all.push_back(std::move(answer));
-  return all;
+  return with_local_data(cluster, std::move(all));
 }
 
 std::vector<Readiness> assess(const cib::Document& document, const Conditions& conditions, std::size_t work_limit) {

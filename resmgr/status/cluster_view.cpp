@@ -31,6 +31,7 @@
 #include "resmgr/status/time_format.hpp"
 #include "resmgr/status/conditions.hpp"
 #include "resmgr/status/update_progress.hpp"
+#include "resmgr/takeover/local_data.hpp"
 
 namespace relevo::status {
 namespace {
@@ -234,6 +235,7 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
   if (auto update = update_warning(snapshot, now.at); !update.empty()) cluster.warnings.push_back(std::move(update));
   cluster.watchdogs = cib::node_watchdogs(document);
   for (auto& warning : cib::watchdog_state_warnings(document)) cluster.warnings.push_back(std::move(warning));
+  for (const auto& one : takeover::local_data(facts)) cluster.local_data[one.service] = one.paths;
   put_moved(cluster, document, facts);
   put_tickets(cluster, document);
   return cluster;

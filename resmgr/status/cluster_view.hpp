@@ -50,6 +50,8 @@ struct ClusterView : ClusterStatus {
   std::vector<std::string> moved;     ///< resources with a cli-prefer or cli-ban constraint in force
   std::vector<UserMessage> warnings;  ///< what cannot be shown or is not supported
   std::vector<UserMessage> safety_warnings;  ///< from explain::safety_warnings(); build() leaves it empty
+  /// The paths of the data that does not move, by service. They are notes, and never count as warnings.
+  std::map<std::string, std::vector<std::string>> local_data;
 };
 
 /// Reads a CIB. `snapshot` adds who leads and whether the partition is quorate; for a file it may be empty.

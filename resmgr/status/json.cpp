@@ -38,8 +38,13 @@ json node_watchdog(const cib::NodeWatchdog& w) {
 }
 
 json readiness(const forecast::Readiness& r) {
-  return {{"resource", r.resource}, {"node", r.node}, {"target", r.target},
-          {"verdict", takeover::verdict_name(r.verdict)}, {"reason", r.reason.text()}};
+  json out{{"resource", r.resource},
+           {"node", r.node},
+           {"target", r.target},
+           {"verdict", takeover::verdict_name(r.verdict)},
+           {"reason", r.noted_reason().text()}};
+  if (!r.local_data.empty()) out["local_data"] = r.local_data;
+  return out;
 }
 
 template <class List, class Make>
@@ -88,6 +93,7 @@ std::string to_json(const ClusterView& cluster, const std::vector<forecast::Read
                  {"warnings", texts_of(cluster.warnings)},
                  {"safety_warnings", texts_of(cluster.safety_warnings)}};
   if (!cluster.watchdogs.empty()) out["watchdogs"] = list_of(cluster.watchdogs, node_watchdog);
+  if (!cluster.local_data.empty()) out["local_data"] = cluster.local_data;
   if (failover != nullptr) out["failover"] = list_of(*failover, readiness);
   return out.dump(2);
 }

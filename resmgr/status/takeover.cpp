@@ -15,7 +15,7 @@ std::vector<forecast::Readiness> read_takeover_readiness(const cib::Document& do
 std::string render_takeover(const std::vector<forecast::Readiness>& all) {
   std::string text = "Failover Readiness:\n";
   for (const auto& one : all)
-    text += fmt::format("  * {}: {} ({})\n", one.resource, takeover::verdict_name(one.verdict), one.reason);
+    text += fmt::format("  * {}: {} ({})\n", one.resource, takeover::verdict_name(one.verdict), one.noted_reason());
   return all.empty() ? text + "  * No resource is active\n" : text;
 }
 

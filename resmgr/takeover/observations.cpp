@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 
 #include "common/base/text.hpp"
@@ -53,11 +54,15 @@ std::string encode_observations(const Observations& observations, std::size_t ma
     append(fmt::format("c:,{},{},{},{}", one.resource, one.protocol, one.first, one.last));
   for (const auto& [key, start] : observations.starts)
     if (!is_failure(start)) append(start_word(key, start));
+  if (const auto data = encode_data_paths(observations.data, max_size - std::min(max_size, text.size() + 1));
+      !data.empty())
+    append(data);
   return text;
 }
 
 Observations decode_observations(std::string_view text) {
   Observations out;
+  out.data = decode_data_paths(text);
   for (const auto& word : words(text)) {
     const auto fields = split(word, ',');
     if (fields.size() < 3) continue;

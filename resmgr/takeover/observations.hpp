@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "resmgr/takeover/checks.hpp"
+#include "resmgr/takeover/data_paths.hpp"
 
 namespace relevo::takeover {
 
@@ -59,6 +60,7 @@ struct Observations {
   std::set<std::pair<std::uint32_t, std::string>> failed_queries;  ///< the key of a fence device, and its target
   std::map<std::string, std::string> storage_failures;             ///< the ID of the check, by resource
   std::set<ClosedRange> closed_ports;
+  DataPaths data{};  ///< see resmgr/takeover/local_data.hpp
   bool operator==(const Observations&) const = default;
 };
 

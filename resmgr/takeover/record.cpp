@@ -11,12 +11,6 @@ namespace {
 
 constexpr std::uint32_t inconclusive_flag = 1, active_flag = 2;
 
-std::string_view published_text(const scheduler::Node& node) {
-  for (const auto& [name, value] : node.attributes)
-    if (name == record_attribute) return value;
-  return {};
-}
-
 std::string words_of(std::uint32_t key, const CheckResult& result) {
   const auto& coverage = result.coverage;
   std::vector<std::string> all;
@@ -104,6 +98,12 @@ Record decode_record(std::string_view text) {
       record.emplace(n[0], CheckResult{static_cast<Problem>(n[1]), n[2]});
   }
   return record;
+}
+
+std::string_view published_text(const scheduler::Node& node) {
+  for (const auto& [name, value] : node.attributes)
+    if (name == record_attribute) return value;
+  return {};
 }
 
 Record record_of(const scheduler::Node& node) { return decode_record(published_text(node)); }

@@ -63,6 +63,8 @@ using Record = std::map<std::uint32_t, CheckResult>;
                                         const Observations& observations = {});
 /// Skips the words that it cannot read. Their resources count as not checked.
 [[nodiscard]] Record decode_record(std::string_view text);
+/// Returns the value of the node's attribute, or an empty string.
+[[nodiscard]] std::string_view published_text(const scheduler::Node& node);
 /// Returns the results that the node has published.
 [[nodiscard]] Record record_of(const scheduler::Node& node);
 /// Returns the listening sockets that the node has published.

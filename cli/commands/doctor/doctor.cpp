@@ -28,7 +28,8 @@ void print_findings(const nlohmann::json& report, bool is_short) {
   std::map<std::string, int> counts;
   int incomplete = 0;
   for (const auto& one : report.at("findings")) {
-    const auto status = text_of(one, "status"), host = text_of(one, "host"), resource = text_of(one, "resource");
+    const auto status = resmgr::flag_of(one, "note") ? "NOTE" : text_of(one, "status");
+    const auto host = text_of(one, "host"), resource = text_of(one, "resource");
     const auto evidence = message_from_json(one.value("typed_evidence", nlohmann::json()), "");
     if (is_short && evidence.is(msg::doctor::not_checked_on)) {
       ++incomplete;

@@ -70,6 +70,7 @@ std::string encode_facts(const HostFacts& facts) {
   encoded["firewall"] = facts.firewall;
   encoded["service_firewalls"] = facts.service_firewalls;
   if (facts.listeners) encoded["listeners"] = takeover::encode_listeners(*facts.listeners);
+  if (facts.data) encoded["data"] = takeover::encode_data_paths(*facts.data, takeover::max_record_size);
   for (const auto& [id, resource] : facts.resources) {
     encoded["resources"][id]["service"] = resource.service;
     encoded["resources"][id]["start"] = resource.start;
@@ -92,6 +93,7 @@ HostFacts decode_facts(std::string_view text) {
     facts.firewall = parsed->value("firewall", Firewall{});
     if (parsed->contains("service_firewalls")) parsed->at("service_firewalls").get_to(facts.service_firewalls);
     facts.listeners = takeover::decode_listeners(resmgr::text_of(*parsed, "listeners"));
+    if (parsed->contains("data")) facts.data = takeover::decode_data_paths(resmgr::text_of(*parsed, "data"));
     for (auto& [id, resource] : facts.resources) {
       const auto& one = parsed->at("resources").at(id);
       if (one.contains("service")) one.at("service").get_to(resource.service);
@@ -112,7 +114,7 @@ nlohmann::json findings_json(const Hosts& hosts, const Findings& findings) {
     if (facts.is_running && !facts.record_error.empty())
       warnings.push_back(msg::doctor::not_published(name, facts.record_error).text());
   }
-  for (const auto& one : findings)
+  for (const auto& one : findings) {
     list.push_back({{"id", one.id},
                     {"status", grade_name(one.grade)},
                     {"host", one.host},
@@ -121,6 +123,8 @@ nlohmann::json findings_json(const Hosts& hosts, const Findings& findings) {
                     {"remedy", one.remedy.text()},
                     {"typed_evidence", message_to_json(one.evidence)},
                     {"typed_remedy", message_to_json(one.remedy)}});
+    if (one.is_note) list.back()["note"] = true;
+  }
   return {{"format", 1},
           {"status", grade_name(overall_grade(findings))},
           {"hosts", names},

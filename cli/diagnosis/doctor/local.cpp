@@ -166,7 +166,10 @@ HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Select
   const auto cib = read_local_cib(root);
   auto work = plan_work(cib, cib.node.empty() ? hosts.local : cib.node);
   auto& checks = work.scope.resources;
-  if (!wants("takeover") && !selection.record) checks.clear();
+  if (!wants("takeover") && !selection.record) {
+    checks.clear();
+    work.data_units.clear();
+  }
   if (!wants("fencing")) work.queries.clear();
   const auto find_starts = [root, work, deadline, is_due = !checks.empty() && !cib.node.empty()] {
     return is_due ? gather_starts(root, work, deadline) : StartsById();
@@ -181,6 +184,8 @@ HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Select
                             ? storage_resources(*cib.document, cib.node.empty() ? hosts.local : cib.node)
                             : std::vector<StorageResource>();
   auto storage = std::async(std::launch::async, [&] { return gather_storage(to_check, deadline); });
+  const auto searched = data_scope(root, work);
+  auto data = std::async(std::launch::async, [&] { return scan_data(searched, deadline); });
   auto denials = std::async(std::launch::async, [&] {
     return wants("hosts") ? read_denials(local_host_view(), io::local_now().at) : Denials{};
   });
@@ -213,6 +218,11 @@ HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Select
 
   NewResults results;
   if (selection.record) results = {results_of(work, facts.resources), facts.listeners, facts.service_firewalls};
+  results.data = data.get();
+  auto known = searched.earlier;
+  replace_data(known, searched.node, results.data);
+  std::erase_if(known, [&](const takeover::DataPath& one) { return one.node != searched.node; });
+  facts.data = std::move(known);
   if (wants("fencing") && work.may_query) results.fences = facts.fences;
   if (wants("storage")) results.storage = facts.storage;
   results.has_current_starts = started.has_value();
@@ -246,9 +256,10 @@ Status run_periodic_checks(const io::Root& root, bool all) {
     // On the active node, the result of `relevo doctor` covers more checks than that of this run.
     if (!all || (old.was_active && now != record.end() && !now->second.has_finding())) record[key] = old;
   }
-  const auto deadline = Clock::now() + 1min;
   NewResults results{record, listeners};
   if (!cib.document) return {};
+  results.data = scan_data(data_scope(root, work), Clock::now() + 1min);
+  const auto deadline = Clock::now() + 1min;
   results.firewalls = read_service_firewalls(*cib.document, work.scope.resources, deadline);
   // Only `relevo doctor` looks for these two kinds of fault, but their repair must not need a command.
   restore_findings(root, work);

@@ -12,7 +12,7 @@ namespace relevo::cli::doctor {
 /// The data that the units of one service keep on the local storage of this host.
 struct ServiceData {
   std::vector<std::string> paths{};  ///< those that relevo-local-files does not cover, in the form for messages
-  bool exists = false;               ///< also set if relevo-local-files covers all of the data
+  std::vector<std::string> units{};  ///< the resource IDs of the units that have data, also if it is covered
 };
 
 /// Searches for the data of a service, and changes nothing. `cluster` may be a planned state, and the units may be

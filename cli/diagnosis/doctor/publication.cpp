@@ -17,6 +17,7 @@ std::string findings_file(const io::Root& root) { return root.state_dir() + "/fi
 
 void merge_findings(const NewResults& results, LocalWork& work) {
   auto& out = work.observations;
+  replace_data(out.data, work.scope.node, results.data);
   if (results.firewalls) {
     out.closed_ports.clear();
     for (const auto& [resource, firewall] : *results.firewalls)
@@ -43,6 +44,27 @@ void merge_findings(const NewResults& results, LocalWork& work) {
   }
 }
 
+/// Drops the data that is no longer a finding, and copies the findings of the other nodes.
+void refresh_data(const LocalCib& cib, LocalWork& work) {
+  // A configuration that may be outdated does not show that a service was removed.
+  if (!cib.document || !cib.snapshot.synced || work.scope.node.empty()) return;
+  auto& data = work.observations.data;
+  const auto now = io::local_now();
+  data = takeover::data_to_publish(scheduler::read_cluster_state(*cib.document, now.at, now.utc_offset),
+                                   work.scope.node, data);
+  if (data.empty()) return;
+  const auto mounts = read_local_mounts(work.scope.mount_points);
+  std::erase_if(data, [&](const takeover::DataPath& one) { return mounts.is_excluded(one.path); });
+}
+
+void replace_starts(const io::Root& root, const std::string& node, bool are_current, takeover::Observations& out) {
+  out.starts.clear();
+  for (const auto& [id, stored] : read_starts(root, node))
+    if (stored.evidence != takeover::StartEvidence() &&
+        ((are_current && !stored.stamp.empty()) || !takeover::is_proven(stored.evidence)))
+      out.starts[stored.key] = stored.evidence;
+}
+
 Status write_results(const io::Root& root, const NewResults& results, bool needs_idle) {
   const auto lock = take_lock(root, "takeover", Clock::now() + 3s);
   const auto cib = read_local_cib(root);
@@ -52,18 +74,16 @@ Status write_results(const io::Root& root, const NewResults& results, bool needs
     work.record = *results.record;
     work.listeners = results.listeners;
   }
-  work.observations.starts.clear();
   restore_findings(root, work);
   merge_findings(results, work);
+  refresh_data(cib, work);
   // With a full disk, the attribute still has the findings until the node leaves.
   const auto lasting = takeover::encode_observations(
-      {{}, work.observations.failed_queries, work.observations.storage_failures, {}}, takeover::max_record_size);
+      {{}, work.observations.failed_queries, work.observations.storage_failures, {}, work.observations.data},
+      takeover::max_record_size);
   if (lock && io::read_file(findings_file(root)).value_or("") != lasting)
     (void)io::write_file_durably(findings_file(root), lasting, 0600);
-  for (const auto& [id, stored] : read_starts(root, cib.node))
-    if (stored.evidence != takeover::StartEvidence() &&
-        ((results.has_current_starts && !stored.stamp.empty()) || !takeover::is_proven(stored.evidence)))
-      work.observations.starts[stored.key] = stored.evidence;
+  if (!results.keeps_starts) replace_starts(root, cib.node, results.has_current_starts, work.observations);
   const auto text = takeover::encode_record(work.record, work.listeners, work.observations);
   if (text == before) return {};
   if (!lock || (needs_idle ? !cib.is_idle : !cib.snapshot.synced || !cib.snapshot.quorate || cib.is_fencing))
@@ -97,6 +117,7 @@ LocalWork plan_work(const LocalCib& cib, const std::string& node) {
   work.listeners = takeover::listeners_of(cluster.nodes[*index]);
   work.observations = takeover::observations_of(cluster.nodes[*index]);
   work.virtual_addresses = virtual_addresses(cluster, *index);
+  work.data_units = takeover::data_units(cluster);
   return work;
 }
 
@@ -104,6 +125,12 @@ void restore_findings(const io::Root& root, LocalWork& work) {
   auto stored = takeover::decode_observations(io::read_file(findings_file(root)).value_or(""));
   work.observations.failed_queries.merge(stored.failed_queries);
   work.observations.storage_failures.merge(stored.storage_failures);
+  work.observations.data.merge(stored.data);
+}
+
+DataScope data_scope(const io::Root& root, LocalWork work) {
+  restore_findings(root, work);
+  return {work.scope.node, work.data_units, work.scope.mount_points, work.observations.data};
 }
 
 takeover::Record results_of(const LocalWork& work, const std::map<std::string, ResourceFacts>& facts) {

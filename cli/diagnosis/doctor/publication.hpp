@@ -1,6 +1,7 @@
 // Plans the takeover checks of this node, and publishes their results. These functions need root.
 #pragma once
 
+#include "cli/diagnosis/doctor/data_scan.hpp"
 #include "cli/diagnosis/doctor/local.hpp"
 #include "cli/diagnosis/doctor/start_store.hpp"
 
@@ -16,10 +17,13 @@ struct LocalWork {
   takeover::Record record;
   std::optional<takeover::Listeners> listeners;
   takeover::Observations observations;
+  std::vector<takeover::DataUnit> data_units;
 };
 [[nodiscard]] LocalWork plan_work(const LocalCib& cib, const std::string& node);
-/// Adds the failed fence queries and storage checks from before the node last joined.
+/// Adds the failed fence queries, storage checks and local data from before the node last joined.
 void restore_findings(const io::Root& root, LocalWork& work);
+/// Returns the input of a search for the data of all services.
+[[nodiscard]] DataScope data_scope(const io::Root& root, LocalWork work);
 
 /// The results of one run. The published value of an absent member stays.
 struct NewResults {
@@ -28,8 +32,10 @@ struct NewResults {
   std::optional<std::map<std::string, relevo::doctor::FirewallFacts>> firewalls{};
   std::optional<std::vector<relevo::doctor::FenceFacts>> fences{};
   std::optional<std::vector<relevo::doctor::StorageProblem>> storage{};
+  DataByUnit data{};
   bool has_all_fences = true;      ///< otherwise the other failed queries stay
   bool has_current_starts = true;  ///< update_starts() has not failed, so the stored successes still hold
+  bool keeps_starts = false;       ///< the caller has not looked at the starts, so the published ones stay
 };
 
 /// Returns the results of the checks in the form that the node publishes.

@@ -17,6 +17,7 @@
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/digest.hpp"
 #include "resmgr/model/service_units.hpp"
+#include "resmgr/takeover/local_data.hpp"
 
 namespace relevo::cli::doctor {
 namespace {
@@ -192,7 +193,7 @@ ServiceFiles find_service_files(const ResourceCheck& resource, const std::vector
 }
 
 bool may_differ(const ResourceCheck& resource, const std::string& path) {
-  return matches_any(path, local_file_patterns(resource));
+  return takeover::matches_local_files(path, local_file_patterns(resource));
 }
 
 Installed describe_installed(const ResourceCheck& resource, const ServiceFiles& files,

@@ -226,6 +226,7 @@ class StateBuilder {
       out["takeover"] = {{"ready", failover->verdict != takeover::Verdict::blocked},
                          {"verdict", takeover::verdict_name(failover->verdict)},
                          {"why", index_.add(failover->reason)}};
+    if (failover != nullptr && !failover->local_data.empty()) out["takeover"]["local_data"] = failover->local_data;
     if (state == "disabled") out["disabled_by"] = disabled_by(resource);
     if (is_instance) out["copy"] = next_instance_[id]++;
     if (!is_instance) add_last_move(id, out);

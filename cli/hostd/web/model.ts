@@ -96,7 +96,7 @@ export interface Resource {
   /** The place in the configuration order. */
   position?: number;
   /** The result of the takeover checks. */
-  takeover?: { ready: boolean; verdict?: "ready" | "unchecked" | "blocked"; why: string };
+  takeover?: { ready: boolean; verdict?: "ready" | "unchecked" | "blocked"; why: string; local_data?: string[] };
 }
 
 export interface State {
@@ -275,6 +275,9 @@ export interface Service {
   checks: string[];
   everywhere: boolean;
   guarded: boolean;
+  /** The patterns of the paths that are meant to be local, and the other paths with data that does not move. */
+  local_files?: string[];
+  local_data?: string[];
   file_system: { device: string; directory: string; fstype: string } | null;
   gateway: string | null;
   start_timeout: string | null;

@@ -50,6 +50,7 @@ SELECTION = {
                 requester_* host_unknown address_unknown hosts_not_found coordinated_stop_in_progress helper_connection_lost
                 helper_reply_unreadable account_check_timeout invalid_host_name""",
     "http_api": "change_* config_* token_name_* token_role_* token_lifetime_* token_exists token_limit token_missing",
+    "local_data": "* !readiness !status_note",
     "manifest": "*",
     "metadata": """invalid_agent_* agent_missing agent_unavailable program_missing unit_missing glue_* query_* exit_code
                    service_enabled""",
@@ -72,6 +73,7 @@ SELECTION = {
     "via": "confirmed not_confirmed meta_*",
     "service": "* !enabled_on_new_node",
     "service_lifecycle": "*",
+    "service_placement": "*",
     "service_update": "* !value_empty",
     "session": "address_owner_* *_address move_*",
     "status": "* !waiting_for_cluster !node_joining !cluster_stopped !select_* !command_timed_out !no_terminal",

@@ -57,6 +57,8 @@ ServiceStatus status_of(const procedure::Observation& state, const Service& serv
     if (status.stopped_resource.empty() && std::ranges::count(running_nodes(state, id), status.node) == 0)
       status.stopped_resource = id;
   const auto cluster = scheduler::read_cluster_state(state.document(), state.now().at, state.now().utc_offset);
+  for (auto& one : takeover::local_data(cluster))
+    if (one.service == service.definition.name) status.local_data = std::move(one);
   const auto unit = scheduler::find_resource(cluster, service.unit_id);
   for (const auto& one : service.units)
     if (const auto index = scheduler::find_resource(cluster, one.id);
@@ -112,6 +114,8 @@ nlohmann::json to_json(const ServiceStatus& status) {
           {"units", units},
           {"addresses", definition.addresses},
           {"checks", checks},
+          {"local_files", definition.local_files},
+          {"local_data", status.local_data ? status.local_data->paths : Names()},
           {"guarded", service.is_guarded()},
           {"start_timeout", timeout(definition.start_timeout)},
           {"stop_timeout", timeout(definition.stop_timeout)}};
@@ -136,6 +140,11 @@ std::vector<std::string> status_lines(const ServiceStatus& status) {
     lines.push_back(fmt::format("  file system: {} on {} ({})", mount->device, mount->directory, mount->type));
   for (const auto& check : definition.checks) lines.push_back("  health check: " + check_target(check));
   if (!definition.gateway.empty()) lines.push_back("  gateway check: " + definition.gateway);
+  if (!definition.local_files.empty()) lines.push_back("  local files: " + join(definition.local_files, ", "));
+  if (const auto& data = status.local_data) {
+    lines.push_back("  Note: " + data->finding().text());
+    lines.push_back("  " + data->remedy().text());
+  }
   if (status.service.is_changing)
     lines.push_back(fmt::format("  An update has not finished. If it was interrupted, run 'relevo service update {}'.",
                                 definition.name));

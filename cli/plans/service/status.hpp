@@ -2,11 +2,13 @@
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "cli/plans/service/configuration.hpp"
 #include "resmgr/procedure/observation.hpp"
+#include "resmgr/takeover/local_data.hpp"
 
 namespace relevo::cli::service {
 
@@ -16,9 +18,10 @@ struct ServiceStatus {
   /// `running`; `degraded` if the unit runs with the address, but another resource or instance does not; `disabled` if
   /// the unit has target-role=Stopped; and otherwise `stopped`.
   std::string state;
-  std::string node;                     ///< the node that holds the address, or empty
-  std::vector<std::string> unit_nodes;  ///< the nodes on which the unit runs
-  std::string stopped_resource;         ///< the first resource that does not run where it should, or empty
+  std::string node;                                 ///< the node that holds the address, or empty
+  std::vector<std::string> unit_nodes;              ///< the nodes on which the unit runs
+  std::string stopped_resource;                     ///< the first resource that does not run where it should, or empty
+  std::optional<takeover::LocalData> local_data{};  ///< the data that does not move with the service
 };
 
 /// Returns the status of one service.

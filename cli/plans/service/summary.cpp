@@ -3,7 +3,9 @@
 
 #include <algorithm>
 
+#include "common/base/mount_table.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/local_data.hpp"
 #include "common/message/codes/readiness.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_update.hpp"
@@ -70,6 +72,16 @@ Names options_of(const Definition& definition) {
 void Summary::add_node_warnings(const NodeReports& reports) {
   for (const auto& [node, report] : reports)
     for (const auto& warning : report.warnings) warnings.push_back(msg::service::on_node(node, warning));
+}
+
+void Summary::add_local_data(const std::string& service, const std::vector<std::string>& paths) {
+  takeover::LocalData data{service, takeover::displayed_paths(paths)};
+  std::erase_if(data.paths, [&](const auto& path) {
+    return std::ranges::any_of(reported_data, [&](const auto& old) { return is_at_or_below(path, old); });
+  });
+  if (data.paths.empty()) return;
+  reported_data.insert(reported_data.end(), data.paths.begin(), data.paths.end());
+  warnings.push_back(msg::local_data::warning(data.finding(), takeover::local_files_options(data.paths)));
 }
 
 void Summary::add_trials(const NodeReports& reports) {

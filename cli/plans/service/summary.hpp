@@ -9,9 +9,12 @@ namespace relevo::cli::service {
 /// Collects the messages for the next step of a procedure.
 struct Summary {
   std::vector<UserMessage> info, warnings;
+  Names reported_data{};  ///< the paths that add_local_data() has reported
 
   /// Adds the warnings of the nodes, each with the name of its node.
   void add_node_warnings(const NodeReports& reports);
+  /// Warns about the data that does not move. It skips the paths that an earlier call has reported.
+  void add_local_data(const std::string& service, const std::vector<std::string>& paths);
   /// Adds the results of the trial starts.
   void add_trials(const NodeReports& reports);
   /// Describes the members and the timeouts of each unit, and names the required units that no resource manages.

@@ -40,7 +40,11 @@ export function failoverTarget({ if_fails, takeover }: Resource) {
       </Fragment>
     );
   return if_fails.length > 0 && (
-    <Fragment><NodeList of={if_fails.map((one) => one.to)} />{isUnchecked(takeover) && <small>{say("resources.unchecked")}</small>}</Fragment>
+    <Fragment>
+      <NodeList of={if_fails.map((one) => one.to)} />
+      {isUnchecked(takeover) && <small>{say("resources.unchecked")}</small>}
+      {takeover?.local_data && <small>{say("resources.local_data")}</small>}
+    </Fragment>
   );
 }
 

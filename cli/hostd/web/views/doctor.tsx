@@ -8,7 +8,7 @@ import { Table } from "../parts/table";
 import { Told } from "../parts/told";
 import { say } from "../words";
 
-const results = { FAIL: ["bad", "checks.fail"], WARN: ["warn", "checks.warn"], PASS: ["good", "checks.pass"] } as const;
+const results = { FAIL: ["bad", "checks.fail"], WARN: ["warn", "checks.warn"], NOTE: ["info", "checks.note"], PASS: ["good", "checks.pass"] } as const;
 type Result = keyof typeof results;
 const worstFirst = Object.keys(results) as Result[];
 
@@ -19,18 +19,21 @@ interface Finding {
   resource: string;
   evidence: string;
   remedy: string;
+  note?: boolean;
 }
+
+const resultOf = (finding: Finding) => (finding.note ? "NOTE" : finding.status);
 
 const badge = (result: Result, suffix = "") => <Badge tone={results[result][0]}>{say(results[result][1])}{suffix}</Badge>;
 
 function Findings({ findings }: { findings: Finding[] }) {
-  const having = (result: Result) => findings.filter((one) => one.status === result);
+  const having = (result: Result) => findings.filter((one) => resultOf(one) === result);
   return (
     <Fragment>
       <p class="totals">{worstFirst.map((result) => having(result).length > 0 && badge(result, `: ${having(result).length}`))}</p>
       <Table name="findings" rows={worstFirst.flatMap(having)} keyOf={(one) => `${one.id} ${one.host} ${one.resource} ${one.evidence}`} pageSize={100} columns={[
         ["column.check", (one) => <Fragment><Name of={one.id} /><small><Name of={one.resource} />{one.resource && one.host && ", "}<NodeName of={one.host} /></small></Fragment>, "time"],
-        ["column.result", (one) => badge(one.status)],
+        ["column.result", (one) => badge(resultOf(one))],
         ["column.evidence", (one) => one.evidence && <Told text={one.evidence} isFirst />, "wide"],
         ["column.remedy", (one) => one.remedy && <Told text={one.remedy} isFirst />, "wide"],
       ]} />

@@ -23,7 +23,7 @@ const LIMIT_MS = 24 * 3_600_000;
 const tones = { running: "good", degraded: "warn", disabled: "idle", stopped: "bad" } as const;
 
 /** Shows the state, and the cluster's notices about the units, such as a manual override. */
-function stateCell({ state, units, guarded }: Service) {
+function stateCell({ state, units, guarded, local_data }: Service) {
   const notices = app.state!.troubles.filter(({ text }) => {
     const notice = meaning(text);
     return notice?.id.startsWith("unit_guard.") && units.some((one) => one.name === notice.values.unit);
@@ -33,6 +33,7 @@ function stateCell({ state, units, guarded }: Service) {
       <Badge tone={notices.length && state === "running" ? "warn" : tones[state]}>{say(`service.${state}`)}</Badge>
       {notices.map(({ text }) => <small class="warn"><Told text={text} isFirst /></small>)}
       {!guarded && <small class="warn">{say("service.unguarded")}</small>}
+      {local_data?.map((path) => <small>{say("resources.data_in", { path: <Name of={path} /> })}</small>)}
     </Fragment>
   );
 }
