@@ -1,6 +1,9 @@
 // Checks a planned virtual IP against cluster.conf, the local interfaces and an ARP probe.
 #include "cli/session/address_conflicts.hpp"
 
+#include <memory>
+
+#include "cli/support/dmi.hpp"
 #include "common/config/cluster_config.hpp"
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"
@@ -39,9 +42,19 @@ UserMessage describe_reserved(const Address& ip, std::uint8_t prefix) {
 
 }  // namespace
 
+edit::vip::HostFactsReader local_host_facts() {
+  // One Host reads the interfaces and the routes once for all addresses.
+  return [cloud = local_cloud(io::find_root("")), host = std::make_shared<net::Host>()](const Address& ip,
+                                                                                        const std::string& nic) {
+    return edit::vip::HostFacts(cloud,
+                                host->find_interface(ip, nic.substr(0, nic.find(':')), std::nullopt).has_value());
+  };
+}
+
 edit::AddressProbe address_checker(const std::string& root) {
   return [root](const edit::AddressRequest& request) {
     edit::AddressProbeResult result;
+    result.cloud = local_cloud(io::find_root(root));
     result.owner = owner_among_nodes(root, request.ip);
     if (!result.owner.empty()) return result;
     // The interface name may include an address label, as in `eth0:1`.

@@ -12,6 +12,10 @@
 #include "resmgr/edit/change.hpp"
 #include "resmgr/edit/pairs.hpp"
 
+namespace relevo::config {
+struct Cloud;
+}  // namespace relevo::config
+
 namespace relevo::edit {
 
 /// A requested virtual IP. The agent chooses the interface and the prefix length if they are not set.
@@ -21,12 +25,13 @@ struct AddressRequest {
   std::optional<std::uint8_t> prefix;
 };
 
-/// The result of probing the local network for an address. Each non-empty field is a reason not to use the address.
+/// The result of probing the local network for an address. Each non-empty text is a reason not to use the address.
 struct AddressProbeResult {
   UserMessage owner{};            ///< the node or host that has the address: `node n2 itself (ring0_addr)`
   UserMessage interface_error{};  ///< why no interface matches the address
   UserMessage reserved{};         ///< why no host can use it: `the broadcast address of the network 172.31.0.0/16`
   std::string responder_mac{};    ///< the MAC address of a neighbor that replied for the address
+  const config::Cloud* cloud = nullptr;  ///< the cloud provider of the probing host
 };
 
 /// Probes the local network for an address. The function is empty if no network applies, as for a CIB file.

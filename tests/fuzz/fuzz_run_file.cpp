@@ -16,7 +16,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   RELEVO_ASSERT(again && *again == *file, "the round trip changes the file: {}", text);
   RELEVO_ASSERT(config::parse_cluster_config(cluster_conf_text(*file, "", 0), "").has_value(),
                 "invalid cluster.conf: {}", text);
-  const auto document = first_cib(*file, FirstCib::with_addresses, {});
+  const auto host = [size](const Address&, const std::string&) { return edit::vip::HostFacts(nullptr, size % 2 == 0); };
+  const auto document = first_cib(*file, FirstCib::with_addresses, host, {});
   RELEVO_ASSERT(document && agreed_text(*document) == shared_text(*file), "invalid CIB: {}", text);
   return 0;
 }

@@ -9,6 +9,7 @@
 #include "cli/commands/run/address_probe.hpp"
 #include "cli/plans/run/agreement.hpp"
 #include "cli/plans/run/configuration.hpp"
+#include "cli/session/address_conflicts.hpp"
 #include "cli/session/config_change.hpp"
 #include "cli/session/node_removal.hpp"
 #include "cli/supervisor/preflight.hpp"
@@ -37,6 +38,8 @@ FileSync::FileSync(io::Root root, std::optional<run_file::File> file) : root_(st
 }
 
 void FileSync::propose(run_file::File file) {
+  for (const auto& warning : run_file::address_warnings(file, session::local_host_facts()))
+    log::write(Level::warning, warning);
   digest_ = run_file::digest_of(run_file::shared_text(file));
   file_ = std::move(file);
   was_reloaded_ = true;
@@ -123,7 +126,7 @@ Status FileSync::apply_file() {
     return fail(msg::run::address_in_use(used));
   }
   if (snapshot.dc != snapshot.local_node || Clock::now() < holder_gone_at_) return {};
-  auto done = commit([this](edit::Draft& draft) { run_file::write_file(draft, *file_); });
+  auto done = commit([this](edit::Draft& draft) { run_file::write_file(draft, *file_, session::local_host_facts()); });
   if (!done) next_attempt_ = Clock::now() + retry_delay;
   return done;
 }

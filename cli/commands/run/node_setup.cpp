@@ -18,6 +18,7 @@
 
 #include "cli/admin/cluster/vip_cluster.hpp"
 #include "cli/commands/run/address_probe.hpp"
+#include "cli/session/address_conflicts.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/running.hpp"
 #include "cli/supervisor/supervisor.hpp"
@@ -162,7 +163,7 @@ Result<run_file::FirstCib> write_first_cib(const io::Root& root, const run_file:
   // The cluster may not know this node yet. With the addresses in their CIB, two new nodes could start them.
   const auto kind =
       address_in_use(virtual_ips_of(file)).empty() ? run_file::FirstCib::with_addresses : run_file::FirstCib::empty;
-  const auto document = run_file::first_cib(file, kind, io::local_now().at);
+  const auto document = run_file::first_cib(file, kind, session::local_host_facts(), io::local_now().at);
   if (!document) return pass(document.error());
   std::error_code ignored;
   fs::remove_all(fs::path(root.cib_file()).parent_path(), ignored);

@@ -6,12 +6,12 @@
 #include <algorithm>
 #include <set>
 
-#include "cli/admin/cluster/cloud.hpp"
 #include "cli/admin/cluster/vip_cluster.hpp"
 #include "cli/commands/vip/vip.hpp"
 #include "cli/diagnosis/doctor/via_check.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/handlers.hpp"
+#include "cli/session/address_conflicts.hpp"
 #include "cli/session/stored_secrets.hpp"
 #include "cli/support/output.hpp"
 #include "common/io/file.hpp"
@@ -29,7 +29,7 @@
 namespace relevo::cli::vip {
 namespace {
 
-std::string host_prefix(const Address& ip) { return ip.family == Address::Family::v6 ? "128" : "32"; }
+using edit::vip::host_prefix;
 
 Result<std::string> read_token(const std::string& path) {
   constexpr std::size_t max_size = 4096;
@@ -103,28 +103,24 @@ UserMessage usage_problem(const Arguments& args, const edit::vip::AddressArgumen
 }
 
 Result<Routing> read_routing(const Arguments& args, const edit::vip::AddressArgument& address) {
-  Routing routing{model::parse_via(args.value("via")).value_or(model::Via()), {{"ip", address.text}}};
-  auto& parameters = routing.parameters;
+  const auto need = args.has("without-quorum") ? edit::vip::QuorumNeed::never : edit::vip::QuorumNeed::from_three_nodes;
   const auto nic = args.value("nic");
-  // An address on the loopback interface does not rely on ARP.
-  if (!args.has("via") && nic != "lo")
-    if (const auto works = cluster_admin::check_plain_address(address.text); !works) return pass(works.error());
+  const auto created =
+      edit::vip::new_address({address, need, nic, args.value("via")}, session::local_host_facts()(address.ip, nic),
+                             edit::vip::Refusal::in_cloud);
+  if (!created) return pass(created.error());
+  const auto& resource = created->resource;
+  Routing routing{model::parse_via(args.value("via")).value_or(model::Via()),
+                  resource,
+                  {resource.parameters.begin(), resource.parameters.end()}};
   if (!routing.via.is_arp() && ::geteuid() != 0) return fail(ErrorKind::permission, msg::vip_command::root_required());
-  if (!nic.empty()) parameters["nic"] = nic;
-  if (!address.prefix.empty()) parameters["cidr_netmask"] = address.prefix;
-  if (args.has("endpoint")) parameters[model::via_endpoint_parameter] = args.value("endpoint");
+  if (args.has("endpoint")) routing.parameters[model::via_endpoint_parameter] = args.value("endpoint");
   if (routing.via.needs_token()) {
     const auto token = read_token(args.value("token-file"));
     if (!token) return pass(token.error());
-    parameters[model::via_token_parameter] = *token;
+    routing.parameters[model::via_token_parameter] = *token;
   }
-  if (routing.via.is_arp() && net::find_interface(address.ip, nic.substr(0, nic.find(':')), std::nullopt))
-    return routing;
-  parameters.emplace("cidr_netmask", host_prefix(address.ip));
-  // With `via`, each node finds its own interface.
-  if (!routing.via.is_arp() || nic.empty())
-    parameters[model::via_parameter] = args.has("via") ? args.value("via") : "arp";
-  if (!args.has("via") && nic.empty()) print_warning(msg::via::outside_subnets(address.text));
+  for (const auto& warning : created->warnings) print_warning(warning);
   return routing;
 }
 
@@ -141,9 +137,8 @@ Status check_routing(Routing& routing, session::Session* session, bool force) {
     } else if (verdict) {
       problems.push_back(msg::via::check_failed(node, verdict->problem));
     } else if (routing.via.is_arp()) {
-      // The node may run a release without `via`, but every release understands `nic`.
-      if (const auto place = local_place(parameters)) parameters.emplace("nic", place->link.name);
-      parameters.erase(model::via_parameter);
+      // ARP needs no preparation on a node, so a node that does not answer is no obstacle.
+      continue;
     } else if (force && !is_member(session->document(), node)) {
       print_warning(msg::via::node_not_asked(node, verdict.error().reason));
     } else {

@@ -14,6 +14,7 @@ namespace relevo::cli::vip {
 /// How traffic reaches a new address.
 struct Routing {
   model::Via via;
+  edit::NewResource resource;                     ///< configure_routing() completes it
   std::map<std::string, std::string> parameters;  ///< of IPaddr2, with the token in plain text
 };
 

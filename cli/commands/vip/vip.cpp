@@ -203,8 +203,7 @@ int add(const Arguments& args) {
       return hostd::client::print_errors(created.error());
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
-  auto wanted = edit::vip::new_address(
-      *address, args.has("without-quorum") ? edit::vip::QuorumNeed::never : edit::vip::QuorumNeed::from_three_nodes);
+  auto wanted = routing->resource;
   wanted.meta.emplace_back(incomplete_marker, "true");
   const bool is_resumed = is_incomplete(session->document(), wanted.id);
   if (!is_resumed && reports::find_address(reports::vip_statuses(*session), text) != nullptr)

@@ -267,9 +267,11 @@ bool apply_heartbeat_interval(const ImportPlan& plan) {
 
 int apply_import(session::Session& session, ImportPlan plan, const ImportOptions& settings) {
   const std::string no_change_message = "Nothing to do: the cluster configuration already matches these files.";
+  if (session.live()) plan.read_host_facts = session::local_host_facts();
   auto wanted = build_import_change(session.document(), plan);
   for (const auto& refusal : wanted.conflicts) (void)print_error({refusal, ErrorKind::invalid});
   if (!wanted.conflicts.empty()) return exit_failed;
+  for (const auto& warning : wanted.warnings) print_warning(warning);
   if (wanted.operations.empty() && !settings.take_over) {
     if (const auto inspected = inspect_nodes_again(session, plan, settings); !inspected)
       return fail_import(inspected.error(), plan, settings);

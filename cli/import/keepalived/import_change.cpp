@@ -17,9 +17,11 @@
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
 #include "resmgr/edit/vip/checks.hpp"
+#include "resmgr/edit/vip/new_address.hpp"
 #include "resmgr/edit/vip/priorities.hpp"
 #include "resmgr/edit/vip/quorum_settings.hpp"
 #include "resmgr/model/address_agent.hpp"
+#include "resmgr/model/via.hpp"
 #include "resmgr/model/vip_score.hpp"
 #include "resmgr/rules/attribute_reader.hpp"
 
@@ -46,6 +48,13 @@ bool is_notify_parameter(const std::string& parameter) {
 std::string resource_id_of(const cib::Document& document, const std::string& instance) {
   const auto location = xml::find(document.section("constraints"), "rsc_location", instance + "-priority");
   return xml::attribute_or(location, "rsc") == converted_group_id(instance) ? converted_group_id(instance) : instance;
+}
+
+bool has_notify_scripts(const Service& service) {
+  const auto has_scripts = [](const auto* one) { return one != nullptr && !one->scripts.empty(); };
+  return std::ranges::any_of(service.groups, has_scripts) ||
+         std::ranges::any_of(service.instances,
+                             [&](const auto& instances) { return std::ranges::any_of(instances, has_scripts); });
 }
 
 /// Builds the CIB changes for one call of build_import_change().
@@ -130,13 +139,17 @@ void ImportChangeBuilder::check_conflicts(const Service& service, const std::set
 
 /// Configures `primitive` as the IPaddr2 resource for an address, with the parameters from each node's file.
 void ImportChangeBuilder::set_address(pugi::xml_node primitive, const Service& service, const VirtualAddress& address) {
-  set_primitive(primitive, "heartbeat", "IPaddr2");
+  const cib::ResourceView stored(primitive);
   std::map<std::string, edit::Pairs> by_node;
   for (std::size_t i = 0; i < service.candidates.size(); ++i) {
     const auto& configured = address_on(service, i, address);
-    auto& pairs = by_node[node_of(plan_, service.candidates[i].node_name)];
-    pairs = {{"ip", configured.ip}, {"cidr_netmask", std::to_string(configured.prefix)}};
-    if (!configured.interface.empty()) pairs.emplace_back("nic", configured.interface);
+    const auto ip = parse_ip(configured.ip).value_or(Address());
+    // In a cloud, a notify script usually asks the provider to move the address.
+    edit::vip::AddressSettings settings{{ip, configured.ip, std::to_string(configured.prefix)},
+                                        edit::vip::QuorumNeed::never,
+                                        configured.interface,
+                                        has_notify_scripts(service) ? "arp" : ""};
+    auto& pairs = settings.other_parameters;
     if (const auto colon = configured.label.find(':');
         colon != std::string::npos && colon + 1 < configured.label.size())
       pairs.emplace_back("iflabel", configured.label.substr(colon + 1));
@@ -151,6 +164,13 @@ void ImportChangeBuilder::set_address(pugi::xml_node primitive, const Service& s
             configured.preferred_lft.empty() && configured.prefix == 128 ? "0" : configured.preferred_lft;
         !lifetime.empty())
       pairs.emplace_back("preferred_lft", lifetime);
+    auto host = plan_.read_host_facts(ip, configured.interface);
+    // An import on a host with other subnets must not change the parameters, because that restarts the address.
+    if (stored.parameter("ip") == configured.ip) host.has_subnet = stored.parameter(model::via_parameter).empty();
+    auto built = *edit::vip::new_address(settings, host, edit::vip::Refusal::never);
+    out_.warnings.insert(built.warnings.begin(), built.warnings.end());
+    set_primitive(primitive, built.resource.agent.provider.c_str(), built.resource.agent.type.c_str());
+    by_node[node_of(plan_, service.candidates[i].node_name)] = std::move(built.resource.parameters);
   }
   set_parameters(draft_, primitive, by_node);
   edit::update_block(draft_, primitive, "meta_attributes",
@@ -427,13 +447,7 @@ std::vector<cib::Operation> undo_operations(const cib::Document& current, const 
   return draft.operations();
 }
 
-bool is_importable(const Service& service) {
-  const auto has_scripts = [](const auto* one) { return one != nullptr && !one->scripts.empty(); };
-  return !service.addresses.empty() || std::any_of(service.groups.begin(), service.groups.end(), has_scripts) ||
-         std::any_of(service.instances.begin(), service.instances.end(), [&](const auto& instances) {
-           return std::any_of(instances.begin(), instances.end(), has_scripts);
-         });
-}
+bool is_importable(const Service& service) { return !service.addresses.empty() || has_notify_scripts(service); }
 
 bool has_new_address(const cib::Document& document, const ImportPlan& plan) {
   return std::any_of(plan.services.begin(), plan.services.end(), [&](const Service& service) {

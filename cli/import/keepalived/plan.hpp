@@ -9,6 +9,7 @@
 
 #include "cli/import/keepalived/finding.hpp"
 #include "cli/import/keepalived/services.hpp"
+#include "resmgr/edit/vip/new_address.hpp"
 
 namespace relevo::cli::keepalived {
 
@@ -21,6 +22,10 @@ struct ImportPlan {
   bool had_fast_timers = false;  ///< an earlier import has set `profile: fast` in cluster.conf
   /// The join command for each node that is not in the cluster yet. It is set only for JSON output.
   std::map<std::string, std::string> join_commands;
+  /// The facts of the host that applies the plan. The default is for a CIB file, to which no host applies.
+  edit::vip::HostFactsReader read_host_facts = [](const Address&, const std::string&) {
+    return edit::vip::HostFacts(nullptr, true);
+  };
 };
 /// Groups the instances of all nodes into services, and collects the findings about them.
 /// `had_fast_timers` states that an earlier import has set `profile: fast` in cluster.conf.

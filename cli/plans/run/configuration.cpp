@@ -2,15 +2,19 @@
 #include "cli/plans/run/configuration.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <set>
 
 #include "cli/plans/run/agreement.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/vip/new_address.hpp"
+#include "resmgr/edit/vip/priorities.hpp"
+#include "resmgr/model/via.hpp"
 
 namespace relevo::cli::run_file {
 namespace {
@@ -21,9 +25,32 @@ constexpr const char *record_set = "relevo-run", *record_name = "relevo-run-file
 constexpr std::size_t max_earlier_files = 64;
 constexpr int preference_step = 100;
 
-edit::NewResource resource_of(const std::string& address, const AddressGroup& group) {
-  return vip::new_address(vip::parse_address_argument(address).value_or(vip::AddressArgument{}),
-                          group.runs_without_quorum ? vip::QuorumNeed::never : vip::QuorumNeed::from_three_nodes);
+vip::AddressArgument parsed_address(const std::string& address) {
+  return vip::parse_address_argument(address).value_or(vip::AddressArgument{});
+}
+
+std::string id_of_address(const std::string& address) { return vip::address_id(parsed_address(address)); }
+
+vip::NewAddress build_address(const std::string& address, const AddressGroup& group, const vip::HostFacts& host) {
+  const auto need = group.runs_without_quorum ? vip::QuorumNeed::never : vip::QuorumNeed::from_three_nodes;
+  return *vip::new_address({parsed_address(address), need, group.nic}, host, vip::Refusal::never);
+}
+
+/// Returns the resource of an address. An address that works keeps its parameters, although the subnets of this host
+/// may differ from those of the host that has created it. Other parameters would restart the address.
+edit::NewResource resource_of(const cib::Document& document, const std::string& address, const AddressGroup& group,
+                              const vip::HostFactsReader& read_facts) {
+  const auto id = id_of_address(address);
+  const auto facts = read_facts(parsed_address(address).ip, group.nic);
+  auto other = build_address(address, group, {facts.cloud, !facts.has_subnet}).resource;
+  const cib::ResourceView stored(xml::find(document.section("resources"), "primitive", id));
+  const auto is_stored = [&](const char* name) {
+    return stored.parameter(name) == edit::value_or(other.parameters, name);
+  };
+  if (std::ranges::all_of(std::array{"ip", "cidr_netmask", "nic", model::via_parameter}, is_stored) &&
+      vip::transient_attribute_values(document, fmt::format("fail-count-{}#start_0", id)).empty())
+    return other;
+  return build_address(address, group, facts).resource;
 }
 
 std::string constraint_id(const std::string& name) { return fmt::format("{}-{}", record_set, name); }
@@ -37,16 +64,16 @@ bool is_follower(const cib::Document& document, const std::string& id) {
 /// An existing resource is preferred. A new leader could start on another node and move the running addresses there.
 std::string leader_of(const cib::Document& document, const AddressGroup& group) {
   const auto leader = std::ranges::min(group.addresses, {}, [&](const std::string& address) {
-    const auto id = resource_of(address, group).id;
+    const auto id = id_of_address(address);
     return std::pair(xml::find(document.section("resources"), "primitive", id).empty(), is_follower(document, id));
   });
-  return resource_of(leader, group).id;
+  return id_of_address(leader);
 }
 
 std::set<std::string> ids_of(const File& file) {
   std::set<std::string> ids;
   for (const auto& group : file.groups)
-    for (const auto& address : group.addresses) ids.insert(resource_of(address, group).id);
+    for (const auto& address : group.addresses) ids.insert(id_of_address(address));
   return ids;
 }
 
@@ -70,14 +97,13 @@ edit::Pairs replacing(edit::Pairs pairs, std::initializer_list<std::string> name
   return pairs;
 }
 
-void write_address(edit::Draft& draft, const std::string& address, const AddressGroup& group, int stickiness) {
-  auto wanted = resource_of(address, group);
+void write_address(edit::Draft& draft, edit::NewResource wanted, int stickiness) {
   auto primitive = xml::find(draft.section("resources"), "primitive", wanted.id);
   if (!primitive) primitive = vip::element(draft.section("resources"), "primitive", wanted.id);
   vip::set_primitive(primitive, "heartbeat", "IPaddr2");
-  if (!group.nic.empty()) wanted.parameters.emplace_back("nic", group.nic);
   wanted.meta.emplace_back("resource-stickiness", std::to_string(stickiness));
-  edit::update_block(draft, primitive, "instance_attributes", replacing(wanted.parameters, {"nic", "cidr_netmask"}));
+  edit::update_block(draft, primitive, "instance_attributes",
+                     replacing(wanted.parameters, {"nic", "cidr_netmask", model::via_parameter}));
   edit::update_block(draft, primitive, "meta_attributes",
                      replacing(wanted.meta, {vip::quorum_meta(vip::QuorumNeed::never).first,
                                              vip::quorum_meta(vip::QuorumNeed::from_three_nodes).first}));
@@ -108,16 +134,17 @@ std::set<std::string> write_preferences(edit::Draft& draft, const AddressGroup& 
 }
 
 /// Returns the IDs of the group's constraints.
-std::set<std::string> write_group(edit::Draft& draft, const AddressGroup& group, const std::string& leader) {
+std::set<std::string> write_group(edit::Draft& draft, const AddressGroup& group, const std::string& leader,
+                                  const vip::HostFactsReader& host) {
   // A former follower has no check rule yet, so its preferences alone would move it to a node whose checks fail.
   const bool waits_for_rule = !group.checks.empty() && is_follower(draft.document(), leader);
   auto written = waits_for_rule ? std::set<std::string>() : write_preferences(draft, group, leader);
   // Without any stickiness, the scheduler could move the group to balance a new one.
   const int stickiness = group.stays ? highest_preference(group) + preference_step : 1;
   for (const auto& address : group.addresses) {
-    const auto id = resource_of(address, group).id;
+    const auto id = id_of_address(address);
     // The stickiness of a colocated resource would count toward that of the leader.
-    write_address(draft, address, group, id == leader ? stickiness : 0);
+    write_address(draft, resource_of(draft.document(), address, group, host), id == leader ? stickiness : 0);
     if (id != leader)
       written.insert(write_constraint(draft, "rsc_colocation", id + "-together",
                                       {{"rsc", id}, {"with-rsc", leader}, {"score", "INFINITY"}}));
@@ -165,7 +192,16 @@ std::optional<File> agreed_file(const cib::Document& document) {
   return file ? std::optional(std::move(*file)) : std::nullopt;
 }
 
-void write_file(edit::Draft& draft, const File& file) {
+std::vector<UserMessage> address_warnings(const File& file, const vip::HostFactsReader& host) {
+  std::vector<UserMessage> warnings;
+  for (const auto& group : file.groups)
+    for (const auto& address : group.addresses)
+      std::ranges::move(build_address(address, group, host(parsed_address(address).ip, group.nic)).warnings,
+                        std::back_inserter(warnings));
+  return warnings;
+}
+
+void write_file(edit::Draft& draft, const File& file, const vip::HostFactsReader& host) {
   const auto before = agreed_file(draft.document()).value_or(File());
   auto removed = ids_of(before);
   for (const auto& id : ids_of(file)) removed.erase(id);
@@ -174,7 +210,7 @@ void write_file(edit::Draft& draft, const File& file) {
     if (!group.checks.empty()) former_leaders.insert(leader_of(draft.document(), group));
   for (const auto& group : file.groups) {
     const auto leader = leader_of(draft.document(), group);
-    written.merge(write_group(draft, group, leader));
+    written.merge(write_group(draft, group, leader, host));
     former_leaders.erase(leader);
   }
   for (const auto& id : former_leaders) vip::set_checks(draft, id, {});
@@ -209,7 +245,7 @@ std::vector<std::string> addresses_without_check_rule(const cib::Document& docum
 void add_check_rule(edit::Draft& draft, const File& file, const std::string& id) {
   vip::add_check_constraint(draft, id);
   for (const auto& group : file.groups)
-    if (std::ranges::any_of(group.addresses, [&](const auto& one) { return resource_of(one, group).id == id; }))
+    if (std::ranges::any_of(group.addresses, [&](const auto& one) { return id_of_address(one) == id; }))
       write_preferences(draft, group, id);
 }
 
@@ -221,7 +257,7 @@ std::uint64_t first_config_version(const File& file, FirstCib kind) {
   return number % range + (kind == FirstCib::with_addresses ? range : 0);
 }
 
-Result<cib::Document> first_cib(const File& file, FirstCib kind, WallTime now) {
+Result<cib::Document> first_cib(const File& file, FirstCib kind, const vip::HostFactsReader& host, WallTime now) {
   const cib::Document nothing;
   edit::Draft base(nothing);
   set_property(base, "cib-bootstrap-options", "stonith-enabled", "false");
@@ -231,7 +267,7 @@ Result<cib::Document> first_cib(const File& file, FirstCib kind, WallTime now) {
   auto empty = applied(nothing, base, now);
   if (!empty || kind == FirstCib::empty) return empty;
   edit::Draft draft(*empty);
-  write_file(draft, file);
+  write_file(draft, file, host);
   // The node may lack the quorum to add the rules later.
   for (const auto& id : addresses_without_check_rule(draft.document(), file)) vip::add_check_constraint(draft, id);
   return applied(*empty, draft, now);

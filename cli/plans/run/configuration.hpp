@@ -7,6 +7,7 @@
 
 #include "cli/plans/run/file.hpp"
 #include "resmgr/edit/draft.hpp"
+#include "resmgr/edit/vip/new_address.hpp"
 
 namespace relevo::cli::run_file {
 
@@ -19,9 +20,11 @@ namespace relevo::cli::run_file {
 [[nodiscard]] bool was_replaced(const cib::Document& document, const std::string& digest);
 /// Returns the last agreed file.
 [[nodiscard]] std::optional<File> agreed_file(const cib::Document& document);
+/// Returns a warning for each address of the file that ARP may not move to this host.
+[[nodiscard]] std::vector<UserMessage> address_warnings(const File& file, const edit::vip::HostFactsReader& host);
 /// Changes the CIB from the last agreed file to this one. It keeps moves, standby and other resources.
 /// New checks take effect only after add_check_rule().
-void write_file(edit::Draft& draft, const File& file);
+void write_file(edit::Draft& draft, const File& file, const edit::vip::HostFactsReader& host);
 /// Returns the IDs of the addresses whose checks have no location rule yet.
 [[nodiscard]] std::vector<std::string> addresses_without_check_rule(const cib::Document& document, const File& file);
 /// Lets the checks of one of those addresses decide where it runs.
@@ -30,7 +33,7 @@ void add_check_rule(edit::Draft& draft, const File& file, const std::string& id)
 /// Whether the first CIB of a node has the virtual IPs.
 enum class FirstCib : std::uint8_t { with_addresses, empty };
 /// Returns the CIB with which a new node starts. One with addresses has the higher version, so it wins a sync.
-Result<cib::Document> first_cib(const File& file, FirstCib kind, WallTime now);
+Result<cib::Document> first_cib(const File& file, FirstCib kind, const edit::vip::HostFactsReader& host, WallTime now);
 
 /// The lowest config_version of a cluster that has had quorum. A new node has a lower one, and adopts the cluster's
 /// file.

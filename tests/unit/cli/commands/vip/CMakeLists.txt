@@ -1,1 +1,1 @@
-relevo_test(unit_vip SOURCES test_checks.cpp DEPS relevo_agents_tracker relevo_cli_commands_vip)
+relevo_test(unit_vip SOURCES test_checks.cpp test_new_address.cpp DEPS relevo_agents_tracker relevo_cli_commands_vip)

@@ -5,6 +5,7 @@
 #include "cli/plans/run/configuration.hpp"
 #include "common/message/codes/run.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/resource_view.hpp"
 
 namespace relevo::cli::run_file::file_test {
 namespace {
@@ -16,7 +17,27 @@ Result<File> file_with(const char* nodes, const char* addresses = "[10.0.0.9]") 
   return parse(fmt::format("relevo: 1\nnodes: {}\naddresses: {}\n", nodes, addresses), "run.yaml");
 }
 
+edit::vip::HostFacts in_subnet(const Address& /*ip*/, const std::string& /*nic*/) { return {nullptr, true}; }
+edit::vip::HostFacts outside_subnets(const Address& /*ip*/, const std::string& /*nic*/) { return {nullptr, false}; }
+
 }  // namespace
+
+TEST_CASE("'relevo run' routes an address outside the subnets, and another host does not change it") {
+  const auto file = file_with(two_nodes, "[192.0.2.9]").value();
+  const auto routed = first_cib(file, FirstCib::with_addresses, outside_subnets, {}).value();
+  const cib::ResourceView address(xml::find(routed.section("resources"), "primitive", "address-192.0.2.9"));
+  CHECK(address.parameter("via") == "arp");
+  CHECK(address.parameter("cidr_netmask") == "32");
+  CHECK(address_warnings(file, outside_subnets).size() == 1);
+  CHECK(address_warnings(file, in_subnet).empty());
+
+  const auto plain = first_cib(file, FirstCib::with_addresses, in_subnet, {}).value();
+  edit::Draft stays_routed(routed), stays_plain(plain);
+  write_file(stays_routed, file, in_subnet);
+  write_file(stays_plain, file, outside_subnets);
+  CHECK(stays_routed.operations().empty());
+  CHECK(stays_plain.operations().empty());
+}
 
 TEST_CASE("a mistake in the file of 'relevo run' is reported with its cause") {
   const auto [nodes, addresses, cause] = GENERATE(table<const char*, const char*, const char*>({
@@ -40,12 +61,12 @@ TEST_CASE("a mistake in the file of 'relevo run' is reported with its cause") {
 TEST_CASE("removing an address from the file of 'relevo run' leaves nothing of it in the CIB") {
   const auto before =
       file_with(two_nodes, "[10.0.0.9, {address: [10.0.0.7, 10.0.0.8], prefer: b, checks: tcp 80}]").value();
-  const auto document = first_cib(before, FirstCib::with_addresses, {}).value();
+  const auto document = first_cib(before, FirstCib::with_addresses, in_subnet, {}).value();
   edit::Draft draft(document);
-  write_file(draft, before);
+  write_file(draft, before, in_subnet);
   CHECK(draft.operations().empty());
-  write_file(draft, file_with(two_nodes).value());
-  const auto fresh = first_cib(file_with(two_nodes).value(), FirstCib::with_addresses, {}).value();
+  write_file(draft, file_with(two_nodes).value(), in_subnet);
+  const auto fresh = first_cib(file_with(two_nodes).value(), FirstCib::with_addresses, in_subnet, {}).value();
   for (const auto* section : {"resources", "constraints"})
     CHECK(xml::print(draft.document().section(section)) == xml::print(fresh.section(section)));
   CHECK(was_replaced(draft.document(), digest_of(shared_text(before))));
