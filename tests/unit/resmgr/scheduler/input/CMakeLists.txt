@@ -1,1 +1,1 @@
-relevo_test(unit_scheduler_facts SOURCES test_nodes.cpp test_options.cpp test_op_history.cpp DEPS relevo_resmgr_scheduler)
+relevo_test(unit_scheduler_facts SOURCES test_evaluated.cpp test_nodes.cpp test_options.cpp test_op_history.cpp DEPS relevo_resmgr_scheduler)
