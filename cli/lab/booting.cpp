@@ -119,7 +119,8 @@ Status write_units() {
     // The programs may be in a build tree in a home directory. They must stay visible, even after dropping root.
     std::string drop_in = "[Service]\nProtectHome=no\nPrivateTmp=no\n";
     if (unit == "relevo-hostd") {
-      drop_in += "User=root\nCapabilityBoundingSet=CAP_SETUID CAP_SETGID CAP_CHOWN CAP_FOWNER CAP_DAC_OVERRIDE\n";
+      // The daemon starts as root and switches to its user. With User=root, systemd 257 would take CAP_SETUID from it.
+      drop_in += "User=\nCapabilityBoundingSet=CAP_SETUID CAP_SETGID CAP_CHOWN CAP_FOWNER CAP_DAC_OVERRIDE\n";
       // systemd would give a StateDirectory and its files to root at each start, and the daemon could not read them.
       const auto state = io::Root{}.hostd_dir();
       if (auto made = io::make_directories(state, 0700); !made) return made;
