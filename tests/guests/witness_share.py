@@ -43,8 +43,7 @@ def check_takeovers(cluster: Cluster, options: Options, loses_power: bool) -> No
         print(f"     the takeover took {times[-1]:.1f} s", flush=True)
         assert not is_reset or "RESET" in node.events, f"{node.name} was not reset before the takeover"
         cluster.recover(writers=[node, peer], may_reset=node)
-    limit = 7 if options.strict else LATE_CLAIM_WAIT
-    expect(max(times) < limit, f"each takeover takes less than {limit} s; the longest took {max(times):.1f} s")
+    expect(max(times) < LATE_CLAIM_WAIT, f"no takeover needs a late claim; the longest took {max(times):.1f} s")
 
 
 def power_loss(cluster: Cluster, options: Options) -> None:
@@ -152,7 +151,6 @@ def test() -> None:
     parser.add_argument("--only", nargs="+", choices=names, default=names, metavar="CHECK", help="run only these: " + " ".join(names))
     parser.add_argument("--runs", type=int, default=1, help="repeat each power loss, isolation and split this many times")
     parser.add_argument("--outage", type=float, default=30, metavar="SECONDS", help="keep the file server unreachable for this long")
-    parser.add_argument("--strict", action="store_true", help="require each takeover within 7 s, which needs an idle machine")
     options = parser.parse_args()
     need_guest_tools()
     with three_guests(Image(Path(BIN).resolve().parent, FILE_SHARES)) as cluster:

@@ -1,7 +1,4 @@
-"""`relevo drill` in a lab. The argument selects the part: `gap`, `faults` or `classes`.
-
-With `gap --strict`, the measured gap must be within 50 ms of a client's. This needs an idle machine.
-"""
+"""`relevo drill` in a lab. The argument selects the part: `gap`, `faults` or `classes`."""
 import json
 import re
 import signal
@@ -73,7 +70,8 @@ def set_up_service(lab: Lab) -> None:
     lab.wait_owner("nodo1")
 
 
-def check_gap(lab: Lab) -> None:
+def drill_with_client(lab: Lab) -> tuple[str, int]:
+    """Returns the output of a drill, and the gap in milliseconds that an independent client has seen."""
     write_file(lab, "nodo3", "/tmp/on-start", "sleep 1")  # makes the failover longer than the move back
     with subprocess.Popen(["ip", "netns", "exec", f"{lab.name}-client", sys.executable, CLIENT_PROBE, VIP, "120"],
                           stdout=subprocess.PIPE, text=True) as client:
@@ -81,11 +79,14 @@ def check_gap(lab: Lab) -> None:
             output = drill(lab, f"site --to nodo3.example.com --probe tcp:{VIP}:80 -y", 0, "probe from nodo2")
         finally:
             client.send_signal(signal.SIGTERM)
-        seen = json.loads(client.communicate()[0])["gap_ms"]
+        return output, json.loads(client.communicate()[0])["gap_ms"]
+
+
+def check_gap(lab: Lab) -> None:
+    output, seen = drill_with_client(lab)
     gap = milliseconds(output, "Gap:")
     # A busy machine can delay either probe. A probe that misses the slow start, or waits for a repeated SYN, is wrong by up to a second.
-    tolerance = 50 if "--strict" in sys.argv else 500
-    expect(abs(gap - seen) <= tolerance, f"the gap of {gap} ms is within {tolerance} ms of the client's {seen} ms")
+    expect(abs(gap - seen) <= 500, f"the gap of {gap} ms is within 500 ms of the client's {seen} ms")
     expect(milliseconds(output, "start") >= 1000 and lab.owners() == ["nodo1"], "the slow start is shown, and the group is back")
     expect(f"was {gap} ms (detection 0 ms" in shell(lab, "nodo1", "relevo history"), "the history has the result")
     drill(lab, f"site --probe http://{VIP}/ --max-gap 1ms -y", 1, "over the limit")
@@ -186,4 +187,5 @@ def test() -> None:
             check(lab)
 
 
-main(test_every_agent_class_can_be_failed if sys.argv[1] == "classes" else test)
+if __name__ == "__main__":
+    main(test_every_agent_class_can_be_failed if sys.argv[1] == "classes" else test)

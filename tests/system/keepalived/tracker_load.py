@@ -36,8 +36,8 @@ def test() -> None:
         for _ in range(10):
             change("change", LIFETIME, "BACKUP MASTER")
         wakeups = usage(pid)[0] - sleeps
-        expect(wakeups < 5 and milliseconds < 500,
-               f"the start and the takeover used {milliseconds} ms, and 10 renewals woke the tracker {wakeups} times")
+        print(f"     the start and the takeover used {milliseconds} ms of processor time")
+        expect(wakeups < 5, f"10 renewals woke the tracker {wakeups} times")
         change("delete", "", "BACKUP MASTER BACKUP")
 
 

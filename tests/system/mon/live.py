@@ -1,8 +1,7 @@
 """crm_mon in a terminal of 80x24: a standby, a death and a return are on the screen soon after they happen.
 
 The times are printed; the test fails only when something never shows, when a resize breaks the picture, or when the
-terminal is not given back as it was found. With `--strict` a change that shows later than 200 ms fails, too: measured
-from the moment at which the surviving node's own CIB says it.
+terminal is not given back as it was found. `make bench ONLY=mon.delay` reports the longest delay.
 """
 import shutil
 import subprocess
@@ -11,7 +10,6 @@ import time
 
 from labkit import RELEVO, VIP, Lab, expect, main, wait_until
 
-STRICT = "--strict" in sys.argv
 SOCKET = None
 
 
@@ -47,18 +45,19 @@ def report(what, times):
     seconds, from_cause = times
     print(f"     {what}: on the screen {seconds * 1000:.0f} ms after the node's own state had it, "
           f"{from_cause * 1000:.0f} ms after its cause began", flush=True)
-    expect(seconds < 0.2 or not STRICT, f"{what} shows within 200 ms")
+    return seconds
 
 
 def watch_changes(lab):
     standby, offline = "Node nodo3.example.com: standby", "OFFLINE: [ nodo3.example.com ]"
     online = "Online: [ nodo1.example.com nodo2.example.com nodo3.example.com ]"
-    report("standby", delay_after(standby, cib_says(lab, "nodo1", standby),
-                                  lambda: lab.sh("nodo1", "pcs", "node", "standby", "nodo3.example.com")))
+    first = report("standby", delay_after(standby, cib_says(lab, "nodo1", standby),
+                                          lambda: lab.sh("nodo1", "pcs", "node", "standby", "nodo3.example.com")))
     lab.sh("nodo1", "pcs", "node", "unstandby", "nodo3.example.com")
     wait_until("unstandby on the screen", lambda: "standby" not in screen())
-    report("a node's death", delay_after(offline, cib_says(lab, "nodo1", offline), lambda: lab.lab("power-off", "nodo3")))
-    report("a return", delay_after(online, cib_says(lab, "nodo1", online), lambda: lab.lab("power-on", "nodo3")))
+    second = report("a node's death", delay_after(offline, cib_says(lab, "nodo1", offline), lambda: lab.lab("power-off", "nodo3")))
+    third = report("a return", delay_after(online, cib_says(lab, "nodo1", online), lambda: lab.lab("power-on", "nodo3")))
+    return max(first, second, third)
 
 
 def resize():
@@ -82,7 +81,7 @@ def test():
             tmux("send-keys", "-t", "mon", f"{RELEVO} lab exec --name {lab.name} nodo1 -- crm_mon", "Enter")
             wait_until("crm_mon's first picture", lambda: "Started nodo" in screen())
             expect("Cluster Summary:" in screen(), "crm_mon draws the cluster on 80x24")
-            watch_changes(lab)
+            longest_delay = watch_changes(lab)
             resize()
             tmux("send-keys", "-t", "mon", "q")
             wait_until("the shell's screen again", lambda: "BEFORE-THE-VIEW" in screen() and "Cluster Summary" not in screen())
@@ -90,6 +89,8 @@ def test():
             wait_until("the terminal's settings as before", lambda: screen().count("SAME-AS-BEFORE") >= 2)
         finally:
             tmux("kill-server")
+    return longest_delay
 
 
-main(test)
+if __name__ == "__main__":
+    main(test)

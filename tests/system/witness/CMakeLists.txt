@@ -4,8 +4,9 @@ foreach(scenario IN ITEMS refusals unsafe_stores changes moves closing_after_res
   relevo_system_test(witness.${scenario} witness_commands.py ${scenario} IMPORTS mixed)
 endforeach()
 
-# Failover with a witness. tests/soak/steps.py runs the other cases of failover.py.
-foreach(case IN ITEMS watchdog unfenced stale_node unblock stopped_manager holder_daemons)
-  relevo_system_test(witness.failover.${case} failover.py ${case} TIMEOUT 300 IMPORTS watchdog)
+# Failover with a witness.
+foreach(case IN ITEMS watchdog unfenced disturbances holder_daemons store_process stale_node unblock no_late_claim stopped_manager standby
+                      stop_all faulty_store lost_claim)
+  relevo_system_test(witness.failover.${case} failover.py ${case} IMPORTS watchdog)
 endforeach()
 relevo_system_test(witness.failover.reports reports.py TIMEOUT 300 IMPORTS watchdog)

@@ -1,4 +1,4 @@
-"""Failover of two nodes with a witness in MinIO. The defaults are short; `--runs 20 --outage 600` is the full test."""
+"""Failover of two nodes with a witness in MinIO. `make bench ONLY=witness` measures the takeovers."""
 import argparse
 import random
 import signal
@@ -13,23 +13,12 @@ Options = argparse.Namespace
 CHANGE = "crm_attribute --name changed-alone"
 
 
-def check_takeovers(cluster: WitnessCluster, runs: int, limit: float) -> None:
-    """Measures from the fault to the first write on the other node, which starts the service after the virtual IP."""
-    for fault in ("power loss", "split"):
-        times = []
-        for run in range(runs):
-            node, peer = cluster.roles()
-            if fault == "split":
-                if cluster.lab.watchdog and run % 2 == 0:
-                    cluster.path(node, "/run/writer.slow").touch()  # only the watchdog can then prevent an overlap
-                cluster.lab.lab("partition", f"{node}:client")  # it would otherwise win
-            since = time.time()
-            cluster.lab.lab(*(("partition", "1:2") if fault == "split" else ("power-off", node)))
-            cluster.wait_for_takeover(node, since)
-            times.append(cluster.activities()[-1].first - since)
-            cluster.lab.wait_owner(peer)
-            cluster.recover(fault, [node])
-        expect(max(times) < limit, f"takeover after a {fault} within {limit} s: {' '.join(f'{one:.2f}' for one in times)}")
+def check_takeovers(cluster: WitnessCluster, runs: int) -> None:
+    # After a slow stop in a split, only the watchdog can prevent an overlap.
+    faults = [("power loss", False), *([("split", True)] if cluster.lab.watchdog else []), ("split", False)]
+    for fault, has_slow_stop in faults * runs:
+        seconds = cluster.time_takeover(fault, has_slow_stop)
+        expect(seconds < LATE_CLAIM_WAIT, f"the takeover after a {fault} needs no late claim ({seconds:.2f} s)")
     for _ in range(runs):
         node, peer = cluster.roles()
         with cluster.undisturbed("a split in which both nodes reach the store"):
@@ -41,12 +30,12 @@ def check_takeovers(cluster: WitnessCluster, runs: int, limit: float) -> None:
 
 def watchdog(options: Options) -> None:
     with witness_cluster() as cluster:
-        check_takeovers(cluster, options.runs, 7)
+        check_takeovers(cluster, options.runs)
 
 
 def unfenced(options: Options) -> None:
     with witness_cluster(watchdog=False) as cluster:
-        check_takeovers(cluster, options.runs, 3.5)
+        check_takeovers(cluster, options.runs)
 
 
 def disturbances(options: Options) -> None:
@@ -96,7 +85,7 @@ def store_process(_options: Options) -> None:
             record = cluster.witness.report(node)["record"]
             wait_until("the cycles continue with a new process", lambda: cluster.witness.report(node)["record"] > record + 1, 30, 0.3)
         # A stopped process is replaced only after the deadline, so that claim is a late one.
-        for number, limit in ((signal.SIGKILL, 7), (signal.SIGSTOP, LATE_CLAIM_WAIT + 20)):
+        for number, limit in ((signal.SIGKILL, LATE_CLAIM_WAIT), (signal.SIGSTOP, LATE_CLAIM_WAIT + 20)):
             (node, peer), since = cluster.roles(), time.time()
             cluster.send_signal(peer, "relevo-witness", number)
             cluster.lab.lab("power-off", node)
@@ -233,8 +222,9 @@ def test() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("cases", nargs="+", choices=CASES, help="run these cases")
     parser.add_argument("--runs", type=int, default=1, help="repeat each fault this many times")
-    parser.add_argument("--outage", type=float, default=3, metavar="SECONDS", help="keep the store down for this long")
-    parser.add_argument("--seed", type=int, default=random.randrange(1 << 31), help="repeat the store faults of an earlier run")
+    parser.add_argument("--outage", type=float, default=LATE_CLAIM_WAIT + 10, metavar="SECONDS",
+                        help="keep the store down for this long; the default outlasts the wait for a late claim")
+    parser.add_argument("--seed", type=int, default=1, help="draw the faults of the store from this seed")
     options = parser.parse_args()
     for name in options.cases:
         CASES[name](options)

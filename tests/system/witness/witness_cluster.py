@@ -45,6 +45,21 @@ class WitnessCluster(ArmedCluster):
         has_lost_address = any(at > since and not gained for at, _, gained in self.address.events)
         expect(self.owner() == node and len(self.activities()) == starts and not has_lost_address, f"{fault} stops nothing")
 
+    def time_takeover(self, fault: str, has_slow_stop: bool = False) -> float:
+        """Returns the seconds from a "power loss" or a "split" to the first write on the other node. Then recovers."""
+        node, peer = self.roles()
+        if has_slow_stop:
+            self.path(node, "/run/writer.slow").touch()
+        if fault == "split":
+            self.lab.lab("partition", f"{node}:client")  # it would otherwise win
+        since = time.time()
+        self.lab.lab(*(("partition", "1:2") if fault == "split" else ("power-off", node)))
+        self.wait_for_takeover(node, since)
+        seconds = float(self.activities()[-1].first - since)
+        self.lab.wait_owner(peer)
+        self.recover(fault, [node])
+        return seconds
+
     def recover(self, fault: str, may_reset: list[str]) -> None:
         """Ends all faults of the lab, waits for the witness, and checks that nothing was active twice."""
         self.lab.lab("heal")
