@@ -34,9 +34,10 @@ GROUPS_deps-lint := lint
 GROUPS_deps-fuzz := fuzz
 GROUPS_deps-peers := peers
 GROUPS_deps-platforms := platforms
+GROUPS_deps-search := $(GROUPS_deps-tests) optional fuzz
 GROUPS_deps-soak := $(GROUPS_deps-services) deb dist arm64 repo optional peers fuzz guests platforms
 DEPS_TARGETS := deps deps-build deps-tests deps-deb deps-dist deps-optional deps-lint deps-fuzz deps-peers deps-platforms \
-  deps-services deps-soak
+  deps-services deps-search deps-soak
 DEPENDENCIES := packaging/dependencies.sh
 
 # Each takes a preset and its build directory.
@@ -48,7 +49,7 @@ CONFIGURE_WITH_TESTS = $(call configure_with_tests,release,$(BUILD))
 RUN_TESTS = python3 -B tests/support/run_tests.py --jobs $(JOBS) $(if $(LABS),--labs $(LABS)) \
   $(if $(ALLOWED_SKIPS),--allowed-skips $(ALLOWED_SKIPS))
 
-.PHONY: all build programs demo test quick soak test-list test-services test-sanitizers build-sanitizers check-platforms install \
+.PHONY: all build programs demo test quick soak soak-list soak-record search test-list test-services test-sanitizers build-sanitizers check-platforms install \
   uninstall deb dist repo chaos web-packages web-check bench lint format verify clean help check-deps deps-moto deps-witness $(DEPS_TARGETS)
 
 all: build
@@ -104,12 +105,30 @@ test-list: check-deps
 	@$(call configure_with_tests,$(PRESET),build/$(PRESET))
 	@$(RUN_TESTS) build/$(PRESET) --list
 
+SOAK = python3 -B tests/soak/soak.py $(BUILD) --jobs $(if $(SERIAL),0,$(JOBS)) $(if $(SET),--set '$(SET)') $(if $(ONLY),--only '$(ONLY)')
 soak: deps-soak
 	-@$(MAKE) --no-print-directory --keep-going web-packages deps-moto deps-witness
 	@$(CONFIGURE_WITH_TESTS)
 	@$(NINJA) -C $(BUILD) -j$(JOBS)
-	@python3 -B tests/soak/soak.py $(BUILD) --jobs $(if $(SERIAL),0,$(JOBS)) $(if $(SET),--set '$(SET)') $(if $(ONLY),--only '$(ONLY)') \
-	  $(if $(RESTART),--restart) $(if $(KEEP_RESULTS),--keep)
+	@$(SOAK) $(if $(RESTART),--restart) $(if $(KEEP_RESULTS),--keep)
+
+soak-list: check-deps
+	@$(CONFIGURE_WITH_TESTS)
+	@$(NINJA) --quiet -C $(BUILD) build.ninja
+	@$(SOAK) --list
+
+soak-record:
+	@python3 -B tests/soak/soak.py $(BUILD) --record
+
+# The first command checks the arguments before anything is installed or built.
+SEARCH = python3 -B tests/soak/search.py $(BUILD) --hours='$(or $(HOURS),1)' $(if $(ONLY),--only '$(ONLY)')
+search:
+	@$(SEARCH) --list >/dev/null
+	@$(MAKE) --no-print-directory deps-search
+	-@$(MAKE) --no-print-directory deps-witness
+	@$(CONFIGURE_WITH_TESTS)
+	@$(NINJA) -C $(BUILD) -j$(JOBS) relevo_programs relevo_sim_cluster check_plans
+	@$(SEARCH)
 
 # Runs each service through all faults. A test that is skipped counts as a failure.
 SERVICE_TESTS := $(foreach name,paf pgsql galera redis,"databases/databases.py $(name)") "services/web.py --full" \
@@ -245,7 +264,10 @@ help:
 	@echo "Test"
 	@echo "  make test             Install missing packages, build, and run the main tests. ONLY=REGEX selects any tests."
 	@echo "  make quick T=NAME     Build and run the tests of one module, such as controller or resmgr/cib."
-	@echo "  make soak             Run all long tests, and resume an interrupted run (root). Accepts SET=short, ONLY=REGEX, RESTART=1, KEEP_RESULTS=1 and SERIAL=1."
+	@echo "  make soak             Run or resume the release gate (root). Accepts ONLY=REGEX, SET=short, SET=full, RESTART=1, KEEP_RESULTS=1 and SERIAL=1."
+	@echo "  make soak-list        List the steps that 'make soak' selects, with their durations."
+	@echo "  make soak-record      Store the durations and the inputs of the passed steps in tests/soak."
+	@echo "  make search HOURS=N   Search for rare faults with chaos, simulations and fuzzing (root). ONLY=REGEX selects batches."
 	@echo "  make test-list        List each test with its level: user, ci or soak."
 	@echo "  make test-services    Fail over PostgreSQL, Galera, Redis, nginx and haproxy in labs (root). ONLY=REGEX selects tests."
 	@echo "  make test-sanitizers  Run the unit tests and a short simulation under ASan and UBSan."
@@ -268,4 +290,5 @@ help:
 	@echo "  make deps-witness     Install the storage servers MinIO and Azurite in ~/.cache/relevo-tests. Needs micromamba."
 	@echo "  make deps-lint        Install the formatter and the linters."
 	@echo "  make deps-fuzz        Install the compiler for the fuzzers, and the model checker."
+	@echo "  make deps-search      Install the dependencies of 'make search'."
 	@echo "  make deps-soak        Install the dependencies of 'make soak'."

@@ -43,6 +43,7 @@ for target in "${targets[@]}"; do
   if [ "$found" -ne 0 ] || [ "$code" -ne 0 ]; then
     failed=1
     grep -m 3 -E 'ERROR:|runtime error:|SUMMARY:|invariant' "$log" | sed 's/^/    /'
+    find "$findings" -maxdepth 1 -name "$target-*" ! -name "$target-slow-unit-*" -printf "    to repeat: $program %p\n"
     tail -n 40 "$log" >"$findings/$target.end"
   fi
 done

@@ -1,12 +1,14 @@
-"""Decides which steps of a soak run at the same time."""
+"""Decides which steps of a soak run at the same time, and computes how long they take together."""
 import dataclasses
 import math
+from collections.abc import Mapping
 
 # The share of the processors that a step needs. Timers expire on an overloaded machine, so these values are generous.
 IDLE_TIME = 0.0  # computes without a deadline, on the time that the other steps leave
 QUIET_LAB = 0.25  # mostly waits for timers
+SYSTEM_TEST = 1 / 3  # as many at a time as in `make test`
 BUSY_LAB = 0.5
-WHOLE_MACHINE = math.inf  # measures a time, or loads the processors itself
+WHOLE_MACHINE = math.inf  # cannot share the processors, or loads them itself
 
 
 @dataclasses.dataclass(frozen=True)
@@ -14,9 +16,11 @@ class Step:
     name: str
     command: str  # runs in the source directory; {build} is the build directory
     processors: float = WHOLE_MACHINE
-    series: str = ""  # the steps of one series share files, so they run one at a time and in their order
+    series: str = ""  # the steps of one series share files, so they run one at a time
     limit_minutes: float = 60  # the step is stopped and fails after this time
     needs: tuple[str, ...] = ()  # the step is skipped if one of these programs or paths is missing
+    prerequisite: str = ""  # the step that builds the packages for this one
+    inputs: tuple[str, ...] = ()  # pathspecs of Git; with inputs, the step runs only after they have changed
 
 
 def fits(step: Step, active: list[Step], processors: float) -> bool:
@@ -26,15 +30,33 @@ def fits(step: Step, active: list[Step], processors: float) -> bool:
     if step.processors == IDLE_TIME:
         return IDLE_TIME not in shares
     # A step that needs more processors than the machine has must still run.
-    return sum(shares) + min(step.processors, processors) <= processors
+    return sum(shares) + min(step.processors, processors) <= processors + 1e-9  # thirds are not exact
 
 
 def startable(pending: list[Step], running: list[Step], processors: float) -> list[Step]:
     """Returns the pending steps that can start now. A later step may overtake one that does not fit."""
     started: list[Step] = []
-    busy_series = {step.series for step in running}
+    unfinished = {step.name for step in pending + running}
     for step in pending:
-        if not (step.series and step.series in busy_series) and fits(step, running + started, processors):
+        active = running + started
+        is_series_busy = step.series and any(other.series == step.series for other in active)
+        if step.prerequisite not in unfinished and not is_series_busy and fits(step, active, processors):
             started.append(step)
-        busy_series.add(step.series)
     return started
+
+
+def in_start_order(steps: list[Step], seconds: Mapping[str, float]) -> list[Step]:
+    """Puts large and long steps first, so that small ones fill the gaps. Steps with inputs come last, because they can take hours."""
+    return sorted(steps, key=lambda step: (bool(step.inputs), -step.processors, -seconds.get(step.name, 0)))
+
+
+def scheduled_seconds(steps: list[Step], seconds: Mapping[str, float], processors: float) -> float:
+    """Returns the time until the last step ends, if each one takes its `seconds`."""
+    pending, now = in_start_order(steps, seconds), 0.0
+    ends: dict[Step, float] = {}
+    while pending or ends:
+        for step in startable(pending, list(ends), processors):
+            pending.remove(step)
+            ends[step] = now + seconds.get(step.name, 0)
+        now = ends.pop(min(ends, key=ends.__getitem__))
+    return now

@@ -1,22 +1,16 @@
-"""Runs the long tests of steps.py, as many at a time as the processors allow, and ends with the line "N passed, N failed, N skipped".
+"""Runs the release gate: the steps of steps.py, as many at a time as the processors allow. The last line is "N passed, N failed, N skipped".
 
 The logs and results.json are in the directory `soak` next to the build directory. A second run does not repeat the steps that
 passed, unless the source of the programs has changed. A change to the documentation or the tests keeps the results.
 With --keep, the results also survive a fix of the programs, and the summary names the commit that each older result tested.
-The exit status is 0 only if every selected step has passed.
+A step with inputs of its own runs only if it has not passed with those inputs, here or according to passed_inputs.txt.
+A step that fails is repeated once, alone, and both results are kept. The exit status is 0 only if every selected step has passed.
 """
 import argparse
-import contextlib
 import datetime
-import fcntl
-import hashlib
 import json
 import os
 import re
-import shlex
-import shutil
-import signal
-import subprocess
 import sys
 import time
 from collections.abc import Callable
@@ -24,19 +18,15 @@ from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from pathlib import Path
 from typing import Any
 
-from schedule import IDLE_TIME, Step, startable
-from steps import SETS, SOURCE
+from execution import SOURCE, command_for, exclusive_run, received_signals, run_step, step_environment
+from records import (DURATIONS, MEASURED, PASSED_INPUTS, digest_of, digest_of_inputs, git, read_durations, read_table, seconds_of,
+                     update_table)
+from schedule import Step, in_start_order, scheduled_seconds, startable
+from steps import REFERENCE_PROCESSORS, all_steps
 
-SKIP_EXIT_CODE = 77
-# The second form is how run_tests.py lists a skipped test.
-SKIP_LINE = re.compile(r"^\s*(?:[Ss]kipped: *|SKIPPED )(\S.*)$", re.MULTILINE)
-CLEANUP_SECONDS = 120
-POLL_SECONDS = 0.1
-PYTHON_PATH = ("tests/support", "tests/system/chaos", "tests/system/watchdog", "tests/system/mixed", "tests/system/services")
 NOT_PROGRAMS = (":!docs", ":!tests", ":!.ci", ":!*.md")  # pathspecs of Git
-WHEN_IDLE = [sys.executable, str(SOURCE / "tests/support/when_idle.py")]
+ALONE = 0  # as a number of processors
 Record = dict[str, Any]
-received_signals: list[int] = []
 
 
 def describe_source(source: Path) -> Record:
@@ -44,23 +34,9 @@ def describe_source(source: Path) -> Record:
 
     The programs themselves contain the commit, so their own digest would change with every commit.
     """
-    def git(*words: str) -> bytes:
-        return subprocess.run(["git", *words], cwd=source, capture_output=True, check=True).stdout
-
-    if not (source / ".git").exists():
+    if not (programs := digest_of(source, NOT_PROGRAMS)):
         return {"commit": "", "modified": True, "programs": ""}
-    digest = hashlib.sha256()
-    for name in sorted(set(git("ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", *NOT_PROGRAMS).split(b"\0")[:-1])):
-        if (path := source / os.fsdecode(name)).is_file():
-            digest.update(name + b"\0" + hashlib.sha256(path.read_bytes()).digest())
-    return {"commit": git("rev-parse", "HEAD").decode().strip(), "modified": bool(git("status", "--porcelain")), "programs": digest.hexdigest()}
-
-
-def read_earlier_steps(path: Path, tested: Record, keep: bool) -> dict[str, Record]:
-    """Returns the results of earlier runs. Without `keep`, only those that tested the same programs count."""
-    earlier = json.loads(path.read_text(encoding="utf-8"))["steps"] if path.exists() else {}
-    return {name: record for name, record in earlier.items()
-            if "programs" in record and (keep or "" != record["programs"] == tested["programs"])}
+    return {"commit": git(source, "rev-parse", "HEAD").decode().strip(), "modified": bool(git(source, "status", "--porcelain")), "programs": programs}
 
 
 def write_atomically(path: Path, results: Record) -> None:
@@ -71,167 +47,193 @@ def write_atomically(path: Path, results: Record) -> None:
     temporary.replace(path)
 
 
-def wait_for(condition: Callable[[], object], seconds: float) -> None:
-    deadline = time.monotonic() + seconds
-    while not condition() and time.monotonic() < deadline:
-        time.sleep(POLL_SECONDS)
+class Gate:
+    """The results of all steps in one checkout."""
 
+    def __init__(self, steps: list[Step], source: Path, build: Path, keep: bool) -> None:
+        self.steps, self.source, self.build, self.directory = steps, source, build, build.parent / "soak"
+        self.durations = read_durations(source)
+        self.inputs = {step.name: digest_of_inputs(step, source) for step in steps}
+        self.passed_inputs = read_table(source / PASSED_INPUTS)
+        self.tested = describe_source(source)
+        path = self.directory / "results.json"
+        earlier = json.loads(path.read_text(encoding="utf-8"))["steps"] if path.exists() else {}
+        self.records: dict[str, Record] = {}
+        for step in steps:
+            record = earlier.get(step.name, {})
+            self.records[step.name] = record if self.is_current(step, record, keep) else self.empty_record(step)
 
-def is_group_running(group: int) -> bool:
-    """Returns whether a process group has a live process. Zombies do not count, because a container may never reap them."""
-    for path in Path("/proc").glob("[0-9]*"):
-        with contextlib.suppress(OSError):
-            state, _, its_group = (path / "stat").read_bytes().rpartition(b")")[2].split()[:3]
-            if int(its_group) == group and state != b"Z":
-                return True
-    return False
+    def empty_record(self, step: Step) -> Record:
+        return {"command": command_for(step, self.build), "result": "not run", "reason": "", "seconds": None, "date": None}
 
+    def is_current(self, step: Step, record: Record, keep: bool) -> bool:
+        """Returns whether the result of an earlier run still counts."""
+        if record.get("command") != command_for(step, self.build) or "inputs" not in record:
+            return False
+        if step.inputs:
+            return "" != record["inputs"] == self.inputs[step.name]
+        return keep or "" != record["programs"] == self.tested["programs"]
 
-def stop(process: subprocess.Popen[bytes]) -> None:
-    """Stops a step and all that remains of its process group, and gives them time to remove their labs."""
-    # A test stops its own children. If they also got the signal from here, the second one could interrupt their cleanup.
-    process.terminate()
-    wait_for(lambda: process.poll() is not None, CLEANUP_SECONDS)
-    for number in (signal.SIGTERM, signal.SIGKILL):
-        with contextlib.suppress(ProcessLookupError):
-            os.killpg(process.pid, number)
-        wait_for(lambda: not is_group_running(process.pid), CLEANUP_SECONDS)
-    process.wait()
+    def is_unchanged(self, step: Step) -> bool:
+        """Returns whether the repository records a pass with the present inputs. A later failure in this checkout overrules that."""
+        has_passed = step.name in self.passed_inputs and self.passed_inputs[step.name][0] == self.inputs[step.name]
+        return has_passed and self.records[step.name]["result"] != "failed"
 
+    def is_not_due(self, step: Step) -> bool:
+        return self.records[step.name]["result"] == "not run" and self.is_unchanged(step)
 
-def step_environment(build: Path, source: Path) -> dict[str, str]:
-    # Some steps run make, which must not inherit the arguments of `make soak`.
-    inherited = {name: value for name, value in os.environ.items() if name not in ("MAKEFLAGS", "MAKELEVEL", "ONLY")}
-    return {**inherited, "RELEVO_BIN": f"{build}/bin", "RELEVO_TESTS": f"{build}/tests", "PYTHONUNBUFFERED": "1",
-            "PYTHONPATH": ":".join(str(source / directory) for directory in PYTHON_PATH)}
+    def select(self, only: str, set_name: str) -> list[Step]:
+        """Returns the steps of a set whose names match, and their prerequisites."""
+        steps = [step for step in self.steps if re.search(only, step.name)
+                 and (not step.inputs or set_name == "full" or (set_name == "gate" and not self.is_unchanged(step)))]
+        names = {name for step in steps for name in (step.name, step.prerequisite)}
+        return in_start_order([step for step in self.steps if step.name in names], seconds_of(self.durations))
 
+    def describe_schedule(self, steps: list[Step], processors: float) -> str:
+        minutes = scheduled_seconds(steps, seconds_of(self.durations), processors) / 60
+        measured = sum(step.name in self.durations and self.durations[step.name].basis == MEASURED for step in steps)
+        return (f"{len(steps)} steps are scheduled for {minutes:.0f} minutes. "
+                f"The durations of {measured} steps are measured, and those of {len(steps) - measured} are estimated.")
 
-def run_step(step: Step, command: str, source: Path, environment: dict[str, str], log: Path, is_alone: Callable[[], bool]) -> tuple[str, str]:
-    """Returns the result of a step and the reason for it."""
-    is_idle = step.processors == IDLE_TIME
-    with log.open("w", encoding="utf-8") as output:
-        if missing := [name for name in step.needs if not shutil.which(name) and not (source / name).exists()]:
-            return "skipped", f"the step needs {', '.join(missing)}"
-        try:
-            # In its own session, the step does not receive the terminal's Ctrl-C. Only stop() sends it signals.
-            process = subprocess.Popen([*(WHEN_IDLE if is_idle else []), *shlex.split(command)], cwd=source, env=environment,
-                                       stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True)
-        except OSError as error:
-            return "failed", f"the step did not start: {error}"
-    remaining = 60 * step.limit_minutes
-    while remaining > 0 and not received_signals and process.poll() is None:
-        time.sleep(POLL_SECONDS)
-        # The other steps may leave no idle time for hours.
-        if not is_idle or is_alone():
-            remaining -= POLL_SECONDS
-    status = process.poll()
-    stop(process)
-    if status is None:
-        return ("not run", "interrupted") if received_signals else ("failed", f"the step exceeded its limit of {step.limit_minutes:g} minutes")
-    if status not in (0, SKIP_EXIT_CODE):
-        return "failed", f"exit status {status}"
-    if reasons := SKIP_LINE.findall(log.read_text(encoding="utf-8", errors="replace")):
-        return "skipped", "; ".join(dict.fromkeys(reasons))
-    return ("passed", "") if status == 0 else ("failed", 'the step skipped without printing "skipped: REASON"')
+    def save(self) -> None:
+        write_atomically(self.directory / "results.json", {**self.tested, "steps": self.records})
 
-
-def format_step(name: str, record: Record) -> str:
-    duration = "" if record["seconds"] is None else datetime.timedelta(seconds=record["seconds"])
-    return f"{record['result']:8} {name:32} {duration!s:>8}  {record['reason']}".rstrip()
-
-
-def print_summary(results: Record, steps: list[Step], directory: Path) -> None:
-    print(f"\nCommit {results['commit'][:8] or 'unknown'}{', modified' if results['modified'] else ''}. The logs and results.json are in {directory}.")
-    for step in steps:
-        record = results["steps"][step.name]
-        is_older = record["date"] and record["programs"] != results["programs"]
-        print(format_step(step.name, record) + (f"  (with other programs, at commit {record['commit'][:8]})" if is_older else ""))
-    outcomes = [results["steps"][step.name]["result"] for step in steps]
-    if "not run" in outcomes:
-        print(f"{outcomes.count('not run')} of {len(outcomes)} steps were not run.")
-    print(", ".join(f"{outcomes.count(result)} {result}" for result in ("passed", "failed", "skipped")))
-
-
-def run_steps(steps: list[Step], selected: list[Step], source: Path, build: Path, directory: Path, options: argparse.Namespace) -> Record:
-    """Runs the selected steps that have not passed yet. Returns the results of all steps, and the earlier ones of other sets."""
-    path, tested = directory / "results.json", describe_source(source)
-    records = read_earlier_steps(path, tested, options.keep)
-    for step in steps:
-        command = step.command.replace("{build}", shlex.quote(str(build)))
-        if records.get(step.name, {}).get("command") != command or (options.restart and step in selected):
-            records[step.name] = {"command": command, "result": "not run", "reason": "", "seconds": None, "date": None}
-    results: Record = {**tested, "steps": records}
-    write_atomically(path, results)
-    pending = [step for step in selected if records[step.name]["result"] != "passed"]
-    running: dict[Future[Record], Step] = {}
-    count = len(pending)
-
-    def attempt(step: Step) -> Record:
-        date, started = datetime.datetime.now().astimezone().isoformat(timespec="seconds"), time.monotonic()
-        result, reason = run_step(step, records[step.name]["command"], source, step_environment(build, source),
-                                  directory / f"{step.name}.log", lambda: len(running) == 1)
-        return {"result": result, "reason": reason, "seconds": round(time.monotonic() - started), "date": date}
-
-    def record(step: Step, outcome: Record) -> None:
-        if results["programs"] and describe_source(source)["programs"] != tested["programs"]:
-            results.update(modified=True, programs="")
+    def store(self, step: Step, outcome: Record) -> None:
+        if self.tested["programs"] not in ("", describe_source(self.source)["programs"]):
+            self.tested.update(modified=True, programs="")
             print("Warning: the source of the programs changed during the run. The next run repeats the steps that end from now on.")
-        # An interrupted second attempt must not erase a failure.
-        if (outcome["result"], records[step.name]["result"]) != ("not run", "failed"):
-            records[step.name].update(outcome, commit=results["commit"], programs=results["programs"])
-        write_atomically(path, results)
-        print(format_step(step.name, records[step.name]), flush=True)
+        record = self.records[step.name]
+        # An interrupted attempt must not erase a failure, and neither must one that passes.
+        if (outcome["result"], record["result"]) != ("not run", "failed"):
+            if record["result"] == "failed":
+                record.setdefault("failed_attempts", []).append({key: record[key] for key in ("reason", "seconds", "date", "log")})
+            inputs = digest_of_inputs(step, self.source)
+            record.update(outcome, commit=self.tested["commit"], programs=self.tested["programs"],
+                          inputs=inputs if inputs == self.inputs[step.name] else "")
+        self.save()
+        print(self.format_result(step), flush=True)
 
-    with ThreadPoolExecutor(len(selected)) as pool:
-        while True:
-            for step in [] if received_signals else startable(pending, list(running.values()), options.jobs):
-                pending.remove(step)
-                print(f"[{count - len(pending)}/{count}] Running {step.name}. The log is {directory}/{step.name}.log.", flush=True)
-                running[pool.submit(attempt, step)] = step
-            if not running:
-                return results
-            # With a timeout, this thread also handles a signal that the kernel has delivered to another one.
-            for future in wait(running, 1, FIRST_COMPLETED).done:
-                record(running.pop(future), future.result())
+    def run_together(self, steps: list[Step], processors: float, is_repeat: bool = False) -> None:
+        pending = list(steps)
+        running: dict[Future[Record], Step] = {}
+
+        def attempt(step: Step, log: Path) -> Record:
+            date, started = datetime.datetime.now().astimezone().isoformat(timespec="seconds"), time.monotonic()
+            result, reason = run_step(step, command_for(step, self.build), self.source, step_environment(self.build, self.source),
+                                      log, lambda: len(running) == 1)
+            return {"result": result, "reason": reason, "seconds": round(time.monotonic() - started), "date": date, "log": log.name,
+                    "processors": processors}
+
+        with ThreadPoolExecutor(len(steps) or 1) as pool:
+            while True:
+                for step in [] if received_signals else startable(pending, list(running.values()), processors):
+                    pending.remove(step)
+                    record = self.records[step.name]
+                    failures = len(record.get("failed_attempts", [])) + (record["result"] == "failed")
+                    log = self.directory / (f"{step.name}.attempt{failures + 1}.log" if failures else f"{step.name}.log")
+                    action = f"Repeating {step.name} alone" if is_repeat else f"Running {step.name}"
+                    print(f"[{len(steps) - len(pending)}/{len(steps)}] {action}. The log is {log}.", flush=True)
+                    running[pool.submit(attempt, step, log)] = step
+                if not running:
+                    return
+                # With a timeout, this thread also handles a signal that the kernel has delivered to another one.
+                for future in wait(running, 1, FIRST_COMPLETED).done:
+                    self.store(running.pop(future), future.result())
+
+    def run(self, selected: list[Step], processors: float, restart: bool) -> None:
+        """Runs the selected steps that have not passed yet, and then repeats those that have failed."""
+        self.directory.mkdir(exist_ok=True)
+        if restart:
+            self.records |= {step.name: self.empty_record(step) for step in selected}
+        self.save()
+        pending = [step for step in selected if self.records[step.name]["result"] != "passed"]
+        print(self.describe_schedule(pending, processors), flush=True)
+        self.run_together(pending, processors)
+        self.run_together([step for step in pending if self.records[step.name]["result"] == "failed"], ALONE, is_repeat=True)
+
+    def format_result(self, step: Step) -> str:
+        record = self.records[step.name]
+        if self.is_not_due(step):
+            return f"{'not due':8} {step.name:44} {'':8}  it has passed with these inputs (commit: {self.passed_inputs[step.name][1]})"
+        duration = "" if record["seconds"] is None else datetime.timedelta(seconds=record["seconds"])
+        notes = [record["reason"], *(f"(failed before: {earlier['reason']}, see {earlier['log']})" for earlier in record.get("failed_attempts", []))]
+        if record["date"] and record["programs"] != self.tested["programs"]:
+            notes.append(f"(with other programs, at commit {record['commit'][:8]})")
+        return f"{record['result']:8} {step.name:44} {duration!s:>8}  {' '.join(filter(None, notes))}".rstrip()
+
+    def print_summary(self, steps: list[Step], seconds: float) -> None:
+        print(f"\nCommit {self.tested['commit'][:8] or 'unknown'}{', modified' if self.tested['modified'] else ''}. "
+              f"This run took {seconds / 60:.0f} minutes. The logs and results.json are in {self.directory}.")
+        print("\n".join(map(self.format_result, steps)))
+        passed = [step.name for step in steps if self.records[step.name]["result"] == "passed"]
+        if repeated := [name for name in passed if self.records[name].get("failed_attempts")]:
+            print(f"Warning: these steps failed before they passed, which can hide a race. Read their first logs: {', '.join(repeated)}")
+        if any(step.inputs and step.name in passed and not self.is_unchanged(step) for step in steps):
+            print("Steps have passed with new inputs. Run 'make soak-record', so that other clones do not repeat them.")
+        outcomes = [self.records[step.name]["result"] for step in steps if not self.is_not_due(step)]
+        if "not run" in outcomes:
+            print(f"{outcomes.count('not run')} of {len(outcomes)} steps were not run.")
+        print(", ".join(f"{outcomes.count(result)} {result}" for result in ("passed", "failed", "skipped")))
+
+    def record_in_repository(self) -> None:
+        """Copies the durations and the inputs of the passed steps. A duration counts only if the step shared two processors."""
+        passed = {name: record for name, record in self.records.items() if record["result"] == "passed"}
+        if not passed:
+            sys.exit(f"Cannot record: {self.directory} has no passed step. Run 'make soak' first.")
+        durations = {name: [str(record["seconds"]), MEASURED] for name, record in passed.items() if record["processors"] == REFERENCE_PROCESSORS}
+        inputs = {name: [record["inputs"], record["commit"][:8]] for name, record in passed.items() if record["inputs"]}
+        update_table(self.source / DURATIONS, durations, self.steps)
+        update_table(self.source / PASSED_INPUTS, inputs, self.steps)
+        print(f"Recorded {len(durations)} durations in {DURATIONS}, and the inputs of {len(inputs)} steps in {PASSED_INPUTS}. Commit both files.")
+        if len(durations) < len(passed):
+            print(f"{len(passed) - len(durations)} steps keep their durations, because they ran alone or not with JOBS={REFERENCE_PROCESSORS}.")
+
+    def print_list(self, selected: list[Step], processors: float) -> None:
+        for step in sorted(selected, key=lambda step: step.name):
+            duration = self.durations.get(step.name)
+            text = f"{duration.seconds} s {duration.basis}" if duration else "no duration"
+            print(f"{step.name:44} {text:>16}  {'inputs' if step.inputs else 'always'}  {command_for(step, self.build)}")
+        print(self.describe_schedule(selected, processors))
 
 
-def main(sets: dict[str, list[Step]], source: Path) -> int:
+def main(read_steps: Callable[[Path], list[Step]], source: Path) -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("build", type=Path, help="use the programs of this build directory")
-    parser.add_argument("--set", choices=sets, default="full", help="run this set of steps")
-    parser.add_argument("--only", default="", metavar="REGEX", help="run only the steps whose names match")
+    parser.add_argument("build", type=Path, help="use the programs and the tests of this build directory")
+    parser.add_argument("--set", choices=("gate", "short", "full"), default="gate",
+                        help="run the steps with inputs of their own after a change (gate), never (short) or always (full)")
+    parser.add_argument("--only", default="", metavar="REGEX", help="run only the steps whose names match; a name begins with its area")
     parser.add_argument("--restart", action="store_true", help="also repeat the selected steps that have passed")
     parser.add_argument("--keep", action="store_true", help="keep the results that tested other programs")
     parser.add_argument("--jobs", type=float, default=len(os.sched_getaffinity(0)), help="use this many processors; 0 runs one step at a time")
-    parser.add_argument("--list", action="store_true", help="print the steps and their commands, and run nothing")
+    action = parser.add_mutually_exclusive_group()
+    action.add_argument("--list", action="store_true", help="print the selected steps with their durations and commands, and run nothing")
+    action.add_argument("--record", action="store_true", help="copy the durations and inputs of all passed steps to the repository, and run nothing")
     options = parser.parse_args()
-    steps = sets[options.set]
+    build = options.build.resolve()
     try:
-        selected = [step for step in steps if re.search(options.only, step.name)]
+        steps = read_steps(build)
+        matching = [step for step in steps if re.search(options.only, step.name)]
+    except FileNotFoundError:
+        parser.error(f"{options.build} is not a build directory with tests. Run 'make build' first")
     except re.error as error:
         parser.error(f"'{options.only}' is not a valid regular expression: {error}")
-    if not selected:
-        parser.error(f"no step matches '{options.only}'. Use --list to see the names")
+    if not any(options.set != "short" or not step.inputs for step in matching):
+        parser.error(f"no step of the set '{options.set}' matches '{options.only}'. Run 'make soak-list SET=full' to see the names")
     if options.list:
-        for step in selected:
-            print(f"{step.name:32} {step.command.replace('{build}', str(options.build))}")
+        gate = Gate(steps, source, build, options.keep)
+        gate.print_list(gate.select(options.only, options.set), options.jobs)
+        return 0
+    if options.record:
+        Gate(steps, source, build, keep=True).record_in_repository()
         return 0
 
-    build = options.build.resolve()
-    directory = build.parent / "soak"
-    directory.mkdir(parents=True, exist_ok=True)
-    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-        if signal.getsignal(number) != signal.SIG_IGN:  # nohup ignores SIGHUP
-            signal.signal(number, lambda received, _: received_signals.append(received))
-    with (directory / "lock").open("w", encoding="utf-8") as lock:
-        try:
-            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
-            sys.exit(f"Cannot start: another soak run uses {directory}. Wait for that run, or stop it.")
-        results = run_steps(steps, selected, source, build, directory, options)
-    print_summary(results, steps, directory)
-    return 1 if received_signals or any(results["steps"][step.name]["result"] != "passed" for step in selected) else 0
+    with exclusive_run(build):
+        gate, started = Gate(steps, source, build, options.keep), time.monotonic()
+        selected = gate.select(options.only, options.set)
+        gate.run(selected, options.jobs, options.restart)
+    gate.print_summary([step for step in steps if options.set != "short" or not step.inputs], time.monotonic() - started)
+    return 1 if received_signals or any(gate.records[step.name]["result"] != "passed" for step in selected) else 0
 
 
 if __name__ == "__main__":
-    sys.exit(main(SETS, SOURCE))
+    sys.exit(main(all_steps, SOURCE))

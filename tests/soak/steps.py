@@ -1,160 +1,171 @@
-"""The steps of `make soak`, in the order in which they start. soak.py runs them. The short set is at the end of this file.
+"""The steps of `make soak`: each distinct case once, with fixed seeds. search.py repeats the random ones with new seeds.
 
-A step should take at most about 20 minutes, because an interrupted step starts again from its beginning.
+Every test of the level soak in tests/levels.txt is a step. The tables below add the runs that CMake does not declare.
+A step's name begins with its area. A step should take at most about 20 minutes, because an interrupted one starts again.
 """
+import re
+import shlex
+import sys
 from pathlib import Path
 
-from schedule import BUSY_LAB, IDLE_TIME, QUIET_LAB, Step
+from schedule import BUSY_LAB, IDLE_TIME, QUIET_LAB, SYSTEM_TEST, WHOLE_MACHINE, Step
 
-SOURCE = Path(__file__).resolve().parents[2]
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+
+from declared_tests import Test, level_of, read_levels, read_tests
+
+# The steps without inputs must fit into this time on this many processors. test_soak.py checks that.
+LIMIT_MINUTES, REFERENCE_PROCESSORS = 120, 2
 SYSTEM = "python3 tests/system"
+CHAOS = f"{SYSTEM}/chaos/chaos.py"
 CORPUS = "../shared/corpus"
-GUEST_TOOLS = ("qemu-system-x86_64", "/usr/lib/qemu/virtiofsd", "busybox", "cpio", "depmod")
-FUZZ_TARGETS = sorted(path.name for path in (SOURCE / "tests/fuzz/corpus").iterdir())
-FUZZERS = " ".join(f"fuzz_{target}" for target in FUZZ_TARGETS)
-SHARES = ("nfs", "smb")
-WATCHDOG_CHECKS = ("stalled_feed", "arbiter", "one_disk", "three_disks")
-WITNESS_CASES = ("watchdog", "unfenced", "disturbances", "stale_node", "store_process", "no_late_claim", "standby", "stop_all", "faulty_store", "lost_claim")
+# For each kind of cluster, the simulator runs one hour for each seed from 1 to this number. removed_fixes.py measures these seeds.
+LAST_SIMULATED_SEED = {"--fencing": 250, "--watchdog": 100, "--witness": 100, "": 50}
 
 
-def parts(name: str, count: int, command: str, processors: float) -> list[Step]:
-    """Splits a long run into steps. {part} in the command is the number of the step, from 1."""
-    return [Step(f"{name}.{part}", command.replace("{part}", str(part)), processors) for part in range(1, count + 1)]
+def simulation_name(kind: str) -> str:
+    return f"simulation.{kind.removeprefix('--') or 'no_fencing'}"
 
 
-def guest(name: str, arguments: str, processors: float, limit_minutes: float = 60) -> Step:
-    """Returns a step that boots the packages of `make deb`."""
-    return Step(f"guest.{name}", f"python3 tests/guests/{arguments}", processors, "deb", limit_minutes)
+def guest(name: str, arguments: str, processors: float, *inputs: str) -> Step:
+    """Returns a step that boots the packages of `make deb`. The guests' system is an input of each step that has inputs."""
+    system = ("tests/guests/guest.py", "tests/guests/image.py", "tests/guests/files") if inputs else ()
+    return Step(f"guest.{name}", f"python3 tests/guests/{arguments}", processors, "guests", prerequisite="guest.packages", inputs=inputs + system)
 
 
-STEPS = [
-    Step("ctest.system", "python3 tests/support/run_tests.py {build} --level soak --label system", 2, "deb"),
-    Step("ctest.compute", "python3 tests/support/run_tests.py {build} --level soak --label compute", 2, limit_minutes=120),
-    Step("model", "tests/model/run", IDLE_TIME, needs=("spin", "gcc")),
-    Step("plans.mutations", f"{{build}}/tests/check_plans {CORPUS}/scheduler/xml {CORPUS}/scheduler-3.0/xml --mutations 10000", IDLE_TIME),
+def dist(name: str, command: str, processors: float, *inputs: str, limit_minutes: float = 60) -> Step:
+    """Returns a step that tests the packages of `make dist`."""
+    return Step(f"dist.{name}", command, processors, "dist", limit_minutes, prerequisite="dist.packages", inputs=inputs)
+
+
+# These steps run for every change of the programs. One that has the name of a declared test replaces that test, and covers its cases.
+REGULAR_STEPS = [
     Step("plans.differential", "unshare --net python3 tests/scheduler/crm_simulate/differential.py --binary {build}/bin/compat/crm_simulate", 1),
+    *(Step(simulation_name(kind), f"{{build}}/tests/relevo_sim_cluster {kind} --long --jobs 2 1 {last}", IDLE_TIME)
+      for kind, last in LAST_SIMULATED_SEED.items()),
+    Step("simulation.forecasts", "{build}/tests/relevo_sim_cluster --forecasts --jobs 2 101 500", IDLE_TIME),
 
-    # Each part has its own seeds: 1001 and up, 2001 and up, and so on.
-    *parts("simulation.fencing", 3, "{build}/tests/relevo_sim_cluster --fencing --hours 250 --jobs 2 {part}001", IDLE_TIME),
-    *parts("simulation.watchdog", 3, "{build}/tests/relevo_sim_cluster --watchdog --hours 100 --jobs 2 {part}001", IDLE_TIME),
-    *parts("simulation.witness", 2, "{build}/tests/relevo_sim_cluster --witness --hours 250 --jobs 2 {part}001", IDLE_TIME),
-    Step("simulation.no_fencing", "{build}/tests/relevo_sim_cluster --hours 250 --jobs 2 1001", IDLE_TIME),
+    Step("chaos", f"{CHAOS} --supervisor --clusters 3,2a,2,2f,3f,2wd --jobs 2 --rounds 18 --seed 1", 1),
+    Step("chaos.no_fencing", f"{CHAOS} --clusters 3,2a,5,2 --jobs 2 --rounds 20 --seed 2", 1),
+    Step("chaos.fencing", f"{CHAOS} --fencing --jobs 5 --rounds 27 --seed 3", 2),
+    Step("chaos.watchdog", f"{CHAOS} --watchdog --jobs 5 --rounds 21 --seed 4", 2),
+    Step("chaos.witness", f"{CHAOS} --witness --jobs 4 --rounds 24 --seed 5", 2),
+    Step("chaos.long_outages", f"{CHAOS} --clusters 2f,2af,3f --only device_outage --slow 100 --jobs 3 --rounds 3 --seed 6", BUSY_LAB),
+    Step("chaos.addresses", f"{SYSTEM}/chaos/addresses.py 7 1", BUSY_LAB),
+    Step("vip.provider_outage", f"{SYSTEM}/vip/routed.py outage", QUIET_LAB),
+    *(Step(f"endurance.power_off_{profile}", f"{SYSTEM}/endurance/endurance.py power-off 3 {profile}", BUSY_LAB) for profile in ("default", "fast")),
 
-    Step("simulation.forecasts", "{build}/tests/relevo_sim_cluster --forecasts --jobs 2 1 1700", IDLE_TIME),
-    Step("simulation.removed_fixes", "python3 tests/sim/cluster/removed_fixes.py {build}", IDLE_TIME, limit_minutes=120),
-
-    # chaos.py chooses a new seed for each run, and prints it.
-    *parts("chaos.no_fencing", 3, f"{SYSTEM}/chaos/chaos.py --clusters 3,2a,5,2 --jobs 2 --rounds 60", 1),
-    Step("chaos.supervisor", f"{SYSTEM}/chaos/chaos.py --supervisor --clusters 3,2a,2,2f,3f,2wd --jobs 2 --rounds 90", 1),
-    *parts("chaos.fencing", 3, f"{SYSTEM}/chaos/chaos.py --fencing --jobs 5 --rounds 100", 2),
-    *parts("chaos.watchdog", 3, f"{SYSTEM}/chaos/chaos.py --watchdog --jobs 5 --rounds 100", 2),
-    *parts("chaos.witness", 2, f"{SYSTEM}/chaos/chaos.py --witness --jobs 4 --rounds 100", 2),
-    Step("chaos.addresses", f"{SYSTEM}/chaos/addresses.py", BUSY_LAB),
-    Step("chaos.provider_outage", f"{SYSTEM}/vip/routed.py outage", QUIET_LAB),
-    Step("chaos.long_outages", f"{SYSTEM}/chaos/chaos.py --clusters 2f,2af,3f --only device_outage --slow 100 --jobs 5 --rounds 15", 1),
-
-    Step("endurance.power_off", f"{SYSTEM}/endurance/endurance.py power-off 20 default", BUSY_LAB),
-    Step("endurance.power_off_fast", f"{SYSTEM}/endurance/endurance.py power-off 20 fast", BUSY_LAB),
-    Step("endurance.one_way", f"{SYSTEM}/endurance/endurance.py one-way 60", BUSY_LAB),
-    Step("endurance.pulled_link", f"{SYSTEM}/endurance/endurance.py pulled-link 20", BUSY_LAB),
-    Step("endurance.pauses", f"env SPAN_SECONDS=600 {SYSTEM}/endurance/endurance.py pauses 50"),
-    Step("endurance.key_rotation", f"{SYSTEM}/membership/rotation.py {{build}} 100", BUSY_LAB),
-
-    *parts("forecast.labs", 4, f"{SYSTEM}/forecast/compare.py --pairs 25 --seed {{part}}", QUIET_LAB),
+    Step("forecast.labs", f"{SYSTEM}/forecast/compare.py --pairs 25 --seed 1", QUIET_LAB),
     Step("forecast.services", f"{SYSTEM}/forecast/real_services.py", BUSY_LAB),
-    *(Step(f"drill.{kind}_defects", f"{SYSTEM}/trial/defects.py {kind}", BUSY_LAB) for kind in ("field", "independent")),
-    Step("drill.gap", f"{SYSTEM}/drill/drill.py gap --strict"),
+    *(Step(f"trial.{kind}_defects", f"{SYSTEM}/trial/defects.py {kind}", BUSY_LAB) for kind in ("field", "independent")),
 
-    Step("fencing.short_disturbances", f"{SYSTEM}/fencing/short_disturbances.py --runs 10", QUIET_LAB),
-    Step("fencing.one_primary", f"{SYSTEM}/fencing/one_primary.py --starts 250", BUSY_LAB),
-    Step("fencing.pending_fences", f"{SYSTEM}/fencing/pending_fences.py", QUIET_LAB),
+    Step("fencing.short_disturbances", f"{SYSTEM}/fencing/short_disturbances.py", QUIET_LAB),
+    Step("fencing.pending_fences", f"{SYSTEM}/fencing/pending_fences.py --only target_returns quorum_lost", QUIET_LAB),
 
-    *(step for name, option in (("watchdog", ""), ("watchdog_fast", " --fast")) for step in (
-        Step(f"{name}.faults", f"{SYSTEM}/watchdog/self_fencing.py --only faults --runs 5{option}", QUIET_LAB),
-        *(Step(f"{name}.{check}", f"{SYSTEM}/watchdog/self_fencing.py --only {check} --runs 10{option}", QUIET_LAB) for check in WATCHDOG_CHECKS),
-        Step(f"{name}.switch_outage", f"{SYSTEM}/watchdog/self_fencing.py --only switch_outage{option}", QUIET_LAB))),
-    Step("watchdog.load", f"{SYSTEM}/watchdog/self_fencing.py --only load"),
-    Step("watchdog.short_disturbances", f"{SYSTEM}/watchdog/self_fencing.py --only short_disturbances --runs 20", QUIET_LAB),
-    Step("watchdog.timeout_and_stop", f"{SYSTEM}/watchdog/self_fencing.py --only longer_timeout clean_stop crashed_service", QUIET_LAB),
-    *(Step(f"witness.{case}", f"{SYSTEM}/witness/failover.py {case} --runs 20 --outage 600", QUIET_LAB) for case in WITNESS_CASES),
+    *(Step(f"watchdog.{check}", f"{SYSTEM}/watchdog/self_fencing.py --only {check}", QUIET_LAB) for check in (
+        "faults", "short_disturbances", "switch_outage", "arbiter", "one_disk", "three_disks", "longer_timeout", "clean_stop", "crashed_service")),
+    Step("watchdog.fast", f"{SYSTEM}/watchdog/self_fencing.py --only faults --fast", QUIET_LAB),
+    Step("watchdog.load", f"{SYSTEM}/watchdog/self_fencing.py --only load --load 45"),
     Step("watchdog.earlier_release", f"{SYSTEM}/watchdog/earlier_release.py", QUIET_LAB),
     Step("watchdog.sbd_migration", f"{SYSTEM}/sbd/migration.py", BUSY_LAB),
 
-    *(Step(f"services.{name}", f"{SYSTEM}/databases/databases.py {name}", BUSY_LAB) for name in ("paf", "pgsql", "galera", "redis")),
-    Step("services.packages", f"{SYSTEM}/services/debian_packages.py", 1, "deb"),
-    Step("services.docker", "tests/system/containers/run {build} docker", BUSY_LAB, "dist"),  # dist.image uses the same engine
-    Step("services.podman", "tests/system/containers/run {build} podman", BUSY_LAB, needs=("micromamba",)),
+    *(Step(f"databases.{name}", f"{SYSTEM}/databases/databases.py {name}", BUSY_LAB) for name in ("paf", "pgsql", "galera", "redis")),
+    Step("services.packages", f"{SYSTEM}/services/debian_packages.py", 1),
     Step("services.web", f"{SYSTEM}/services/web.py --full", BUSY_LAB),
 
     Step("clients.lists", f"{SYSTEM}/clients/lists.py", 1),
     Step("clients.live_commands", f"{SYSTEM}/clients/live_commands.py", 1),
-    Step("clients.debian13", f"{SYSTEM}/clients/debian13.py", 1),
-    Step("clients.crm_round_trip", f"python3 tests/unit/cli/compat/crmsh/round_trip.py {{build}}/bin {CORPUS}/scheduler/xml", 1, needs=(CORPUS,)),
-
+    Step("clients.crm_round_trip", f"python3 tests/unit/cli/compat/crmsh/round_trip.py {{build}}/bin {CORPUS}/scheduler/xml", IDLE_TIME, needs=(CORPUS,)),
     Step("live_differential", f"{SYSTEM}/live_differential/live_differential.py", 1),
 
-    Step("upgrade.every_order", f"{SYSTEM}/mixed/rolling.py", BUSY_LAB),
+    Step("upgrade.other_orders", f"{SYSTEM}/mixed/rolling.py 123 132 213 312 321", BUSY_LAB),
     Step("upgrade.cluster_update", f"{SYSTEM}/update/cluster_update.py all", BUSY_LAB),
-    Step("install.checkout", f"{SYSTEM}/installed/readme.py checkout", 2, "deb"),
 
-    Step("guest.packages", "make deb BUILD={build}", 1, "deb"),
-    *(guest(watchdog, f"self_fencing.py {watchdog}", 1) for watchdog in ("i6300esb", "itco", "softdog")),
-    guest("storage", "storage.py", 2),
-    # With this token timeout, DRBD notices a lost peer before the cluster does. guest.storage covers the other services and faults.
-    guest("storage_long_token", "storage.py --token 30000 --stacks drbd --only active_loses_power passive_loses_power cluster_link_cut", 2),
-    *(guest(f"gfs2_{group}", f"cluster_file_systems.py --only {group}", 2) for group in ("faults", "operations", "variants")),
-    guest("gfs2_endurance", "cluster_file_systems.py --only endurance --cycles 6", 2),
+    # This step runs alone, because it replaces the packages that the tests of the installation read.
+    Step("guest.packages", "make deb BUILD={build}"),
+    guest("drbd_power_loss", "storage.py --stacks drbd --only active_loses_power", 2),
+    guest("gfs2_power_loss", "cluster_file_systems.py --only power_loss", 2),
     guest("trial", "trial_isolation.py", 1),
     guest("cluster_update", "cluster_update.py", 2),
-    # The steps witness.* repeat these faults more often.
-    *(guest(f"witness_{share}", f"witness_share.py {share} --runs 3", 2) for share in SHARES),
-    *(guest(f"witness_{share}_outage", f"witness_share.py {share} --only hung_mount hung_mount_of_holder --outage 600", 1) for share in SHARES),
-    Step("guest.live_migration", "python3 tests/guests/live_migration.py", 1),
-    Step("guest.watchdog", "tests/system/keepalived/debian_watchdog.sh {build}", 1, needs=GUEST_TOOLS),
-    Step("guest.load_balancing", "tests/system/keepalived/debian_kernel.sh {build} tests/system/keepalived/balancing.py", 2, needs=GUEST_TOOLS),
+    Step("dist.packages", "make dist ARCHITECTURES=amd64", IDLE_TIME),
+]
 
-    Step("dist.packages", "make dist", IDLE_TIME, "dist"),
-    *(Step(f"dist.{manager}", f"python3 tests/platforms/repositories.py {manager}", 1, "dist") for manager in ("apt", "dnf", "zypper", "lint")),
-    *(Step(f"dist.{system}", f"python3 tests/platforms/minimal_systems.py {system}", 1, "dist") for system in ("debian12", "debian13", "el9", "el10")),
-    Step("dist.image", "tests/system/containers/run {build} docker ../run/image.py build/dist", BUSY_LAB, "dist"),
-    Step("dist.vagrant", "python3 tests/guests/vagrant_up.py", 2, "dist"),
-    Step("dist.arm64_units", "tests/platforms/arm64_unit_tests", 2, "dist"),
-    *(Step(f"dist.guest_{kind}", f"python3 tests/guests/portable.py {kind}", 1, "dist") for kind in ("arm64", "selinux")),
+GUEST_TOOLS = ("qemu-system-x86_64", "/usr/lib/qemu/virtiofsd", "busybox", "cpio", "depmod")
+TOOLCHAIN = ("CMakePresets.json", "packaging/cmake/RelevoDependencies.cmake", "packaging/cmake/RelevoToolchain.cmake")
+PACKAGES = ("packaging/dist", "packaging/debian", ":!packaging/debian/changelog", "packaging/rpm", "packaging/setup-host", "packaging/stage_packages.sh")
+TWO_GUESTS = ("tests/guests/storage_*.py", "tests/guests/power_switch.py", "tests/guests/fence_guest", "tests/guests/tutorial.py")
+STORAGE = ("tests/guests/storage.py", *TWO_GUESTS, "docs/guide/tutorial-drbd.md", "docs/guide/tutorial-nfs.md")
+GFS2 = ("tests/guests/cluster_file_systems.py", "tests/guests/gfs2_*.py", "tests/guests/shared_file.py", *TWO_GUESTS, "docs/guide/tutorial-gfs2.md",
+        "membership/corosync", "resmgr/dlm_fencing")
 
-    # Each step builds its own fuzzer, so no step can run an outdated one. The first steps also compile the libraries.
-    *(Step(f"fuzz.{target}", f"sh -ec 'cmake --preset fuzz; ninja -C build/fuzz fuzz_{target}; tests/fuzz/run_all.sh build/fuzz 60 {target}'",
-           1, "fuzz", needs=("clang++-19",)) for target in FUZZ_TARGETS),
+# These steps test something that most changes cannot affect. Each runs when its command or one of its inputs has changed.
+STEPS_WITH_INPUTS = [
+    Step("model", "tests/model/run", IDLE_TIME, needs=("spin", "gcc"), inputs=("tests/model",)),
+    Step("simulation.removed_fixes", "python3 tests/sim/cluster/removed_fixes.py {build}", IDLE_TIME, limit_minutes=120,
+         inputs=("tests/sim/cluster", ":!tests/sim/cluster/scenarios", ":!*.md")),
+
+    Step("services.systemd_257", "python3 tests/platforms/debian13_services.py {build}", 2,
+         inputs=("tests/platforms/debian13_services.py", "tests/platforms/enter", "tests/system/services", "cli/lab/booting.cpp", "packaging/systemd",
+                 "resmgr/unit_guard", "cli/diagnosis/trial")),
+    # dist.image unpacks the same engine.
+    Step("services.docker", "tests/system/containers/run {build} docker", BUSY_LAB, "dist", inputs=("tests/system/containers",)),
+    Step("services.podman", "tests/system/containers/run {build} podman", BUSY_LAB, needs=("micromamba",), inputs=("tests/system/containers",)),
+    Step("clients.debian13", f"{SYSTEM}/clients/debian13.py", 1,
+         inputs=("tests/system/clients/*debian13*", "tests/cli/differential/make_debian13", "cli/compat/pacemaker")),
+    Step("install.checkout", f"{SYSTEM}/installed/readme.py checkout", 2,
+         inputs=("tests/system/installed/readme.py", "packaging/install*.cmake", "packaging/setup-host", "packaging/dependencies.*")),
+
+    *(guest(watchdog, f"self_fencing.py {watchdog}", 1, "tests/guests/self_fencing.py", "tests/guests/Appender", "membership/watchdog",
+            "packaging/systemd/relevo-membershipd.service.in") for watchdog in ("i6300esb", "itco", "softdog")),
+    guest("storage", "storage.py", 2, *STORAGE),
+    # With this token timeout, DRBD notices a lost peer before the cluster does. guest.storage covers the other services and faults.
+    guest("storage_long_token", "storage.py --token 30000 --stacks drbd --only active_loses_power passive_loses_power cluster_link_cut", 2, *STORAGE),
+    *(guest(f"gfs2_{group}", f"cluster_file_systems.py --only {group}", 2, *GFS2) for group in ("faults", "operations", "variants")),
+    # The two runs of an isolation differ: only the first has a slow stop. The outage covers six repair cycles of the holder.
+    *(guest(f"witness_{share}", f"witness_share.py {share} --runs 2 --outage 60", 2, "tests/guests/witness_share*.py", "membership/witnessd",
+            "packaging/systemd/relevo-witness*") for share in ("nfs", "smb")),
+    Step("guest.live_migration", "python3 tests/guests/live_migration.py", 1,
+         inputs=("tests/guests/live_migration.py", "tests/guests/libvirt_host.py", "tests/guests/count*", "docs/guide/tutorial-vm.md",
+                 "resmgr/controller/replica/migrations.*")),
+    Step("guest.watchdog", "tests/system/keepalived/debian_watchdog.sh {build}", 1, needs=GUEST_TOOLS,
+         inputs=("tests/system/keepalived/debian_*.sh", "tests/system/sbd/in_guest.py", "membership/watchdog")),
+    Step("guest.load_balancing", "tests/system/keepalived/debian_kernel.sh {build} tests/system/keepalived/balancing.py", 2, needs=GUEST_TOOLS,
+         inputs=("tests/system/keepalived/debian_kernel.sh", "tests/system/keepalived/balancing.py", "cli/import/keepalived")),
+
+    *(dist(manager, f"python3 tests/platforms/repositories.py {manager}", 1, *PACKAGES, "tests/platforms/repositories.py", "tests/platforms/publisher.py")
+      for manager in ("apt", "dnf", "zypper", "lint")),
+    *(dist(system, f"python3 tests/platforms/minimal_systems.py {system}", 1, *PACKAGES, *TOOLCHAIN, "tests/platforms/minimal_systems.py",
+           "tests/platforms/publisher.py") for system in ("debian12", "debian13", "el9", "el10")),
+    dist("image", "tests/system/containers/run {build} docker ../run/image.py build/dist", BUSY_LAB, "packaging/container", "packaging/dist/make_image.py",
+         "tests/system/containers/run", "tests/system/run/image*.py"),
+    dist("vagrant", "python3 tests/guests/vagrant_up.py", 2, "packaging/vagrant", "tests/guests/vagrant_*.py"),
+    dist("selinux", "python3 tests/guests/portable.py selinux", 1, "packaging/selinux", "packaging/setup-host", "tests/guests/portable.py"),
+    # The guest needs the packages and one suite of the unit tests.
+    dist("arm64", "sh -ec 'make dist; tests/platforms/arm64_unit_tests; python3 tests/guests/portable.py arm64'", 2, *TOOLCHAIN, "packaging/dist/arm64*",
+         "tests/platforms/arm64_unit_tests", "tests/guests/arm64_image.py", "tests/guests/portable.py", limit_minutes=180),
 
     # These steps build and test everything on a new system, so they cannot be shorter.
-    *(Step(f"platforms.{suite}", f"make check-platforms SUITES={suite}", limit_minutes=180) for suite in ("bookworm", "trixie")),
+    *(Step(f"platforms.{suite}", f"make check-platforms SUITES={suite}", limit_minutes=180,
+           inputs=(*TOOLCHAIN, "packaging/dependencies.*", "packaging/debian/control", "packaging/debian/rules", "tests/platforms/run",
+                   "tests/platforms/enter")) for suite in ("bookworm", "trixie")),
 ]
 
 
-def unchanged(*names: str) -> list[Step]:
-    """Returns steps of the full set. A result of such a step counts for both sets."""
-    by_name = {step.name: step for step in STEPS}
-    return [by_name[name] for name in names]
+def step_of(test: Test, build: Path) -> Step:
+    """Returns a step that runs a declared test as ctest would. Two ctest processes cannot share a directory."""
+    name = re.sub(r"[^\w.-]+", "_", test.name.removeprefix("system."))
+    environment = filter(None, test.properties.get("ENVIRONMENT", "").split(";"))
+    command = shlex.join(["env", "--chdir", test.properties.get("WORKING_DIRECTORY", str(build / test.directory)), *environment, *test.command])
+    share = WHOLE_MACHINE if test.properties.get("RUN_SERIAL") else SYSTEM_TEST * int(test.properties.get("PROCESSORS", 1))
+    processors = IDLE_TIME if test.has_label("compute") else share
+    return Step(name, command, processors, limit_minutes=float(test.properties.get("TIMEOUT", 3600)) / 60)
 
 
-# A step's name begins with its area. The short set covers every area except `install` and `platforms`, which rebuild
-# Relevo on a new system and take too long. It tests the packages only through ctest.system.
-SHORT_STEPS = [
-    *unchanged("ctest.system"),
-    Step("ctest.headers", "python3 tests/support/run_tests.py {build} --only ^headers$"),
-    Step("ctest.corpora", "python3 tests/support/run_tests.py {build} --only ^(cli.differential|corpus.export_apply)$"),
-    *unchanged("model"),
-    Step("plans.short", f"{{build}}/tests/check_plans {CORPUS}/scheduler/xml --mutations 1000", IDLE_TIME),
-    Step("simulation.fencing_short", "{build}/tests/relevo_sim_cluster --fencing --hours 100 --jobs 2 20001", IDLE_TIME),
-    Step("simulation.watchdog_short", "{build}/tests/relevo_sim_cluster --watchdog --hours 50 --jobs 2 20001", IDLE_TIME),
-    Step("chaos.short", f"{SYSTEM}/chaos/chaos.py --jobs 4 --rounds 100", 2),
-    Step("endurance.short", f"{SYSTEM}/endurance/endurance.py power-off 5 default", BUSY_LAB),
-    Step("forecast.short", f"{SYSTEM}/forecast/compare.py --pairs 8 --seed 5", QUIET_LAB),
-    *unchanged("drill.gap", "fencing.pending_fences", "witness.stale_node"),
-    Step("watchdog.short", f"{SYSTEM}/watchdog/self_fencing.py --only faults --runs 1", QUIET_LAB),
-    Step("watchdog_fast.short", f"{SYSTEM}/watchdog/self_fencing.py --only arbiter one_disk --runs 1 --fast", QUIET_LAB),
-    *unchanged("services.pgsql", "services.web", "clients.live_commands", "live_differential", "upgrade.every_order"),
-    *unchanged("guest.packages", "guest.softdog"),
-    Step("dist.amd64", "make dist ARCHITECTURES=amd64", IDLE_TIME),
-    Step("fuzz.short", f"sh -ec 'cmake --preset fuzz; ninja -C build/fuzz {FUZZERS}; tests/fuzz/run_all.sh build/fuzz 5'", needs=("clang++-19",)),
-]
-SETS = {"full": STEPS, "short": SHORT_STEPS}
+def soak_tests(build: Path) -> list[Test]:
+    levels = read_levels()
+    return [test for test in read_tests(build) if level_of(test, levels) == "soak"]
+
+
+def all_steps(build: Path) -> list[Step]:
+    steps = {step.name: step for step in [*(step_of(test, build) for test in soak_tests(build)), *REGULAR_STEPS, *STEPS_WITH_INPUTS]}
+    return [steps[name] for name in sorted(steps)]

@@ -2,6 +2,7 @@
 
 Each case compiles one changed source file and links it into a copy of the simulator. The source tree is not changed.
 The simulator gets no hint: it draws its clusters, faults and commands from the seeds, as in any other run.
+It tries the seeds in order, from 1. `make soak` simulates the first of them, so the last line also counts the fixes that its seeds find.
 """
 import argparse
 import json
@@ -14,6 +15,10 @@ from pathlib import Path
 from typing import NamedTuple
 
 SOURCE = Path(__file__).resolve().parents[3]
+sys.path.append(str(SOURCE / "tests/soak"))
+
+from steps import LAST_SIMULATED_SEED
+
 SIMULATOR = "tests/relevo_sim_cluster"
 EXIT_VIOLATION = 3
 
@@ -106,10 +111,12 @@ def build_simulator(case: Case, build: Path, work: Path) -> Path:
     return program
 
 
-def is_found(case: Case, options: argparse.Namespace) -> bool:
+def find_seed(case: Case, options: argparse.Namespace) -> int | None:
+    """Returns the first seed that has a violation without the fix, and none with it."""
+    seeds = ["--long", "1", str(LAST_SIMULATED_SEED[case.kind])] if options.gate else ["--hours", str(options.hours), "1"]
     with tempfile.TemporaryDirectory() as work:
         program = build_simulator(case, options.build.resolve(), Path(work))
-        done = subprocess.run([program, *case.kind.split(), "--first", "--hours", str(options.hours), "1"], capture_output=True, text=True, check=False)
+        done = subprocess.run([program, *case.kind.split(), "--first", *seeds], capture_output=True, text=True, check=False)
         lines = (done.stdout or done.stderr).splitlines() or [f"exit status {done.returncode}"]
         found = done.returncode == EXIT_VIOLATION
         if found:
@@ -117,20 +124,27 @@ def is_found(case: Case, options: argparse.Namespace) -> bool:
             seed = lines[0].split()[1]
             found = subprocess.run([options.build / SIMULATOR, *case.kind.split(), "--long", seed], capture_output=True, check=False).returncode == 0
     print(f"{'found ' if found else 'MISSED'} {case.name}\n       {lines[0]}", flush=True)
-    return found
+    return int(seed) if found else None
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("build", type=Path, help="use the simulator and the libraries of this build directory")
-    parser.add_argument("--hours", type=int, default=1000, help="give up on a case after this many simulated hours")
+    limit = parser.add_mutually_exclusive_group()
+    limit.add_argument("--hours", type=int, default=1000, help="give up on a case after this many simulated hours")
+    limit.add_argument("--gate", action="store_true", help="try only the seeds of 'make soak', and do not fail for a missed fix")
     parser.add_argument("--jobs", type=int, default=2, help="run this many cases at a time")
     parser.add_argument("--only", default="", metavar="TEXT", help="run only the cases whose names contain this text")
     options = parser.parse_args()
+    if not (cases := [case for case in CASES if options.only in case.name]):
+        parser.error(f"no case has '{options.only}' in its name. The names are in the table CASES")
     with ThreadPoolExecutor(options.jobs) as pool:
-        results = list(pool.map(lambda case: is_found(case, options), [case for case in CASES if options.only in case.name]))
-    print(f"The simulator found {sum(results)} of {len(results)} removed fixes.")
-    return 0 if results and all(results) else 1
+        seeds = list(pool.map(lambda case: find_seed(case, options), cases))
+    if not options.gate:
+        print(f"The simulator found {sum(seed is not None for seed in seeds)} of {len(cases)} removed fixes.")
+    in_gate = sum(seed is not None and seed <= LAST_SIMULATED_SEED[case.kind] for case, seed in zip(cases, seeds))
+    print(f"The seeds of 'make soak' found {in_gate} of {len(cases)} removed fixes.")
+    return 0 if options.gate or None not in seeds else 1
 
 
 if __name__ == "__main__":

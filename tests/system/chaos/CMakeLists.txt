@@ -1,4 +1,4 @@
-# A short run of `make chaos`: docs/TESTING.md. Its seed is fixed, and `make soak` uses new ones.
+# Short runs for `make test ONLY=chaos`. The steps of the same names in tests/soak/steps.py replace them in `make soak`.
 add_test(NAME system.chaos COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/chaos.py --supervisor --jobs 1 --rounds 20 --clusters 3,2a,5,2 --seed 1525203627)
 set_tests_properties(system.chaos PROPERTIES TIMEOUT 1800 RUN_SERIAL TRUE SKIP_RETURN_CODE 77 LABELS system
   ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")

@@ -129,7 +129,10 @@ def test() -> None:
         wait_until("the cluster is complete", lambda: all(lab.votes(node) == 3 for node in MANAGERS))
         create_resources(lab, ADDRESSES)
         for number in range(rounds):
-            node, fault = rng.choice(list(MANAGERS)), rng.choice(faults.all)
+            # Every fault occurs once before any is repeated.
+            if (position := number % len(faults.all)) == 0:
+                rng.shuffle(faults.all)
+            node, fault = rng.choice(list(MANAGERS)), faults.all[position]
             move_to(lab, node)
             time.sleep(rng.uniform(0, 4))
             fault(node)

@@ -246,6 +246,7 @@ def run_round(cluster: Cluster | FencedCluster, kind: str, number: int, options:
         with open(f"{folder}/story.txt", "w") as file:
             file.write("\n".join([name, *story, "", *problems, ""]))
         only = (f" --only {options.only}" if options.only else "") + " --supervisor" * options.supervisor + " --no-stalls" * (not options.stalls)
+        only += f" --slow {options.slow:g} --slowest {options.slowest:g}" * has_fencing(kind)
         lines += [*problems[:10], f"logs: {folder}",
                   f"to repeat: chaos.py --seed {options.seed} --clusters {kind} --first {number} --rounds 1{only}"]
     print("\n     ".join(lines) + "\n", end="", flush=True)  # one write, because other labs print too
