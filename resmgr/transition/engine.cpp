@@ -1,4 +1,4 @@
-// See engine.hpp. What goes on with a new plan while work of the old one is in flight: docs/internals/scheduler.md.
+// See engine.hpp. What goes on with a new plan while work of the old one is in flight: docs/internals/transitions.md.
 #include "resmgr/transition/engine.hpp"
 
 #include <algorithm>
