@@ -9,6 +9,8 @@
 #include "cli/session/address_conflicts.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
+#include "cli/support/timed_question.hpp"
+#include "common/message/codes/service_placement.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
 
@@ -31,6 +33,10 @@ Result<std::string> ask_nodes(const std::string& request) {
   return resmgr::read_json(request)
       .and_then([](const auto& args) { return hostd::client::send(io::find_root(""), hostd::ops.service, args); })
       .map(resmgr::write_json);
+}
+
+Status confirm_local_data() {
+  return may_continue("Continue? [Y/n] ", 30s) ? Status() : fail(msg::service_placement::declined());
 }
 
 /// Runs a procedure, and returns the exit code. For a preview, `planned` receives the change.
@@ -60,9 +66,10 @@ int run_or_preview(session::Session& session, procedure::StepMachine& procedure,
 }
 
 int update_service(session::Session& session, const std::string& name, const service::Request& request,
-                   service::Mode mode) {
-  return run_or_preview(
-      session, *service::update(name, request, {metadata::ask_agent, session::address_checker("")}, mode), mode);
+                   service::Mode mode, bool may_ask) {
+  service::Environment environment{metadata::ask_agent, session::address_checker(""), session.snapshot().local_node};
+  if (may_ask) environment.confirm = confirm_local_data;
+  return run_or_preview(session, *service::update(name, request, std::move(environment), mode), mode);
 }
 
 int remove_service(session::Session& session, const std::string& name, service::Mode mode) {

@@ -11,8 +11,9 @@ namespace relevo::cli::cluster_admin {
 /// Runs a procedure. For a preview, it shows the plan of the change that the procedure ends with.
 int run_or_preview(session::Session& session, procedure::StepMachine& procedure, service::Mode mode);
 /// Changes the service `name`. With an empty name, it adds a service.
+/// With `may_ask`, a user at a terminal can cancel the change after a warning about data that does not move.
 int update_service(session::Session& session, const std::string& name, const service::Request& request,
-                   service::Mode mode = service::Mode::apply);
+                   service::Mode mode = service::Mode::apply, bool may_ask = false);
 /// Stops and deletes a service.
 int remove_service(session::Session& session, const std::string& name, service::Mode mode);
 

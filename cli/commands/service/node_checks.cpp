@@ -10,6 +10,7 @@
 #include "cli/diagnosis/doctor/agents.hpp"
 #include "cli/diagnosis/doctor/listeners.hpp"
 #include "cli/diagnosis/doctor/local.hpp"
+#include "cli/diagnosis/doctor/local_data.hpp"
 #include "cli/diagnosis/doctor/storage.hpp"
 #include "cli/plans/service/configuration.hpp"
 #include "cli/plans/service/creation.hpp"
@@ -24,7 +25,6 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/doctor/areas.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
-#include "resmgr/model/service_units.hpp"
 
 namespace relevo::cli::service_command {
 namespace {
@@ -38,6 +38,7 @@ struct LocalPart {
   std::vector<ResourceCheck> checks{};
   std::set<std::string> virtual_addresses{};
   std::vector<relevo::doctor::StorageResource> storage{};
+  doctor::ServiceData data{};  ///< only if the members of the units are known
 
   [[nodiscard]] bool includes(const std::string& id) const {
     return std::ranges::count(checks, id, &ResourceCheck::id) != 0;
@@ -79,6 +80,7 @@ Result<LocalPart> plan_local_part(const io::Root& root, const service::NodeReque
   const auto is_unrelated = [&](const auto& resource) { return !service::is_listed(found->parts(), resource.id); };
   std::erase_if(part.checks, is_unrelated);
   std::erase_if(part.storage, is_unrelated);
+  if (!sets.empty()) part.data = doctor::find_service_data(cluster, *node, order.service);
   return part;
 }
 
@@ -125,19 +127,17 @@ bool is_sysctl_set(std::string name) {
 }
 
 /// Adds the members of a unit, and their states.
-Status add_unit_set(const service::ServiceUnit& unit, bool is_legacy, service::NodeReport& report) {
+Status add_unit_set(const service::ServiceUnit& unit, service::NodeReport& report) {
   const auto set = local_unit_set(unit.name, unit.members);
   if (!set) return pass(set.error());
   report.unit_sets[unit.name] = *set;
-  // Disabling a unit deletes its aliases. A current release repeats the request with the primary name.
+  // Disabling a unit deletes its aliases. The sender repeats the request with the primary name.
   if (set->members.front() != unit.name)
     report.problems.push_back(msg::service::unit_is_alias(unit.name, set->members.front()));
   for (const auto& member : set->members) {
     const auto state = unit_state(member);
     if (!state) return pass(state.error());
     report.states[member] = *state;
-    if (is_legacy && unit.members.empty() && model::is_trigger_unit(member) && (state->is_enabled || state->is_active))
-      report.problems.push_back(msg::service::unit_is_triggered(member, unit.name));
   }
   return {};
 }
@@ -156,12 +156,13 @@ Result<service::NodeReport> check_node(const io::Root& root, const service::Node
   const auto wanted = part->service.definition;
   service::NodeReport report;
   for (const auto& unit : part->service.units)
-    if (const auto added = add_unit_set(unit, order.is_legacy, report); !added) return pass(added.error());
+    if (const auto added = add_unit_set(unit, report); !added) return pass(added.error());
   if (!report.problems.empty()) return report;
   // The checks must also cover the members that were just found.
   part = plan_local_part(root, order, report.unit_sets);
   if (!part) return pass(part.error());
-  report.unit = report.states[wanted.unit];
+  report.data_paths = part->data.paths;
+  report.data_units = part->data.units;
   report.allows_nonlocal_bind = std::ranges::all_of(service::nonlocal_bind_settings(wanted), is_sysctl_set);
   // The checks may open sockets themselves, so the sockets are listed first.
   report.listeners = listeners_of(*part);
@@ -206,6 +207,7 @@ Result<service::NodeReport> inspect_node(const io::Root& root, const service::No
   // systemd reports a unit of Type=simple as started before it has opened its sockets.
   (void)wait_until(is_listening, std::min<std::chrono::milliseconds>(wanted.start_timeout.value_or(10s), 2min), 250ms);
   report.open_ports = report.ports[wanted.address];
+  report.data_paths = doctor::record_service_data(root, order.service).paths;
   // A UDP socket on an ephemeral port belongs to a client.
   constexpr std::uint16_t first_ephemeral_port = 32768;
   for (const auto& one : report.listeners.value_or(takeover::Listeners()))

@@ -5,13 +5,13 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/admin/cluster/cloud.hpp"
 #include "cli/admin/cluster/service_procedure.hpp"
 #include "cli/admin/cluster/vip_cluster.hpp"
 #include "cli/commands/service/node_checks.hpp"
 #include "cli/commands/service/unit_control.hpp"
 #include "cli/diagnosis/doctor/local.hpp"
 #include "cli/diagnosis/trial/trial.hpp"
+#include "cli/plans/service/options.hpp"
 #include "cli/plans/service/status.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -22,40 +22,18 @@
 #include "common/message/codes/service_update.hpp"
 #include "common/message/codes/vip_command.hpp"
 #include "resmgr/client/protocol.hpp"
-#include "resmgr/edit/virtual_addresses.hpp"
 
 namespace relevo::cli::service_command {
 namespace {
 
 /// Returns the options of `add`, or with `is_update` those of `update`.
 std::vector<Option> service_options(bool is_update) {
-  std::vector<Option> options{
-      repeatable_option("--vip ADDRESS", "Use this virtual IP, and create it if it does not exist"),
-      {"--everywhere", "Run the units on all nodes, and move only the virtual IPs"},
-      {"--http PATH|URL", "Fail over if this HTTP or HTTPS request does not return a 2xx or 3xx status"},
-      {"--tcp PORT", "Fail over if this TCP port does not accept connections"},
-      repeatable_option(
-          "--check CHECK",
-          "Fail over if this check fails: a URL, 'tcp PORT', 'command LINE', 'process NAME' or 'file PATH'"),
-      {"--gateway ADDRESS", "Fail over if the node cannot ping this address"},
-      {"--device DEVICE", "Mount this shared disk before the units start (requires fencing)"},
-      {"--directory DIR", "Mount the shared disk on this directory"},
-      {"--fstype TYPE", "Set the type of the file system on the shared disk, such as ext4"},
-      {"--start-timeout TIME", "Allow each unit this long to start (default: from the unit) and to answer (30s)"},
-      {"--stop-timeout TIME", "Allow each unit this long to stop (default: from the unit)"},
-      {"--name NAME", "Name the service (default for a new one: its first unit)"},
-      {"--force", "Create a virtual IP even if another host is already using it"},
-      {"--plan", "Check the nodes, and preview the change without applying it"}};
-  if (is_update)
-    options.insert(options.begin(),
-                   {repeatable_option("--unit UNIT", "Run these units, in this order"),
-                    repeatable_option("--add-unit UNIT", "Add a unit that starts after the others"),
-                    repeatable_option("--remove-unit UNIT", "Stop a unit, and remove it from the service"),
-                    repeatable_option("--add-vip ADDRESS", "Add a virtual IP"),
-                    repeatable_option("--remove-vip ADDRESS", "Remove a virtual IP from the service"),
-                    repeatable_option("--add-check CHECK", "Add a health check"),
-                    repeatable_option("--remove-check CHECK", "Remove a health check"),
-                    Option{"--no-everywhere", "Run the units only on the node with the virtual IPs"}});
+  std::vector<Option> options;
+  for (const auto& one : service::request_options())
+    if (one.is_in_command(is_update)) options.push_back({one.synopsis, one.help, "", one.is_list()});
+  options.push_back({"--plan", "Check the nodes, and preview the change without applying it"});
+  if (!is_update)
+    options.push_back({"--yes", "Continue without a question if the service has data that does not move"});
   return options;
 }
 
@@ -64,53 +42,31 @@ service::Mode requested_mode(const Arguments& args) {
 }
 
 int configure(const Arguments& args, service::Request request) {
-  request.vips = args.values("vip");
-  request.checks = args.values("check");
-  request.add_units = args.values("add-unit");
-  request.add_vips = args.values("add-vip");
-  request.add_checks = args.values("add-check");
-  request.remove_units = args.values("remove-unit");
-  request.remove_vips = args.values("remove-vip");
-  request.remove_checks = args.values("remove-check");
-  request.no_everywhere = args.has("no-everywhere");
-  request.everywhere = args.has("everywhere");
-  request.http = args.value("http");
-  request.tcp = args.value("tcp");
-  request.gateway = args.value("gateway");
-  request.device = args.value("device");
-  request.directory = args.value("directory");
-  request.fstype = args.value("fstype");
-  request.start_timeout = args.value("start-timeout");
-  request.stop_timeout = args.value("stop-timeout");
-  request.name = args.value("name");
-  request.force = args.has("force");
+  const bool is_update = !request.service.empty();
   edit::EditResult mistakes;
-  // The request cannot tell an empty value from an option that was not given.
-  for (const auto* option :
-       {"http", "tcp", "gateway", "device", "directory", "fstype", "start-timeout", "stop-timeout", "name"})
-    if (!request.service.empty() && args.has(option) && args.value(option).empty())
-      mistakes.add_error(msg::service_update::value_empty(option));
+  for (const auto& option : service::request_options()) {
+    if (!option.is_in_command(is_update)) continue;
+    const auto key = Option{option.synopsis, option.help}.key();
+    option.set(request, args.values(key));
+    // The request cannot tell an empty text from an option that was not given.
+    if (is_update && args.has(key) && option.values(request).empty())
+      mistakes.add_error(msg::service_update::value_empty(key));
+  }
   (void)service::parse_request(request, mistakes);
   for (const auto& mistake : mistakes.errors) (void)print_usage_error(mistake);
   if (!mistakes.errors.empty()) return exit_usage;
 
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
-  const auto existing = edit::virtual_addresses(session->document());
-  for (const auto* addresses : {&request.vips, &request.add_vips})
-    for (const auto& typed : *addresses) {
-      const auto ip = parse_ip(typed.substr(0, typed.find('/')));
-      if (!ip || std::ranges::any_of(existing, [&](const auto& one) { return parse_ip(one) == ip; })) continue;
-      if (const auto usable = cluster_admin::check_plain_address(typed); !usable) return print_error(usable.error());
-    }
-  return cluster_admin::update_service(*session, request.service, request, requested_mode(args));
+  return cluster_admin::update_service(*session, request.service, request, requested_mode(args),
+                                       !is_update && !args.has("yes"));
 }
 
 int add(const Arguments& args) { return configure(args, {.units = args.words()}); }
 
 int update(const Arguments& args) {
   if (args.words()[0].empty()) return print_usage_error(msg::service::unknown("", ""));
-  return configure(args, {.service = args.words()[0], .units = args.values("unit")});
+  return configure(args, {.service = args.words()[0]});
 }
 
 int remove(const Arguments& args) {
@@ -166,7 +122,7 @@ Result<service::NodeReport> perform(const service::NodeRequest& order) {
     Status done;
     if (action == NodeAction::prepare) done = prepare_units(unit.members, unit.copy);
     if (action == NodeAction::restore) done = restore_units(unit.members, unit.enabled, unit.active);
-    if (action == NodeAction::inspect && !order.is_legacy) done = await_guards(unit.members);
+    if (action == NodeAction::inspect) done = await_guards(unit.members);
     if (!done) report->problems.push_back(done.error().reason);
   }
   if (action == NodeAction::inspect || action == NodeAction::release)
@@ -207,8 +163,8 @@ CommandTable commands() {
               Usage("NAME", 1, 1,
                     "Change the given options of a service. If the change fails, the command reverts it.\n"
                     "Only a change of the file system restarts the units.\n"
-                    "--unit, --vip and --check can be repeated, and replace the whole list.\n"
-                    "The value 'none' clears --http, --tcp, --check, --gateway, --device or a timeout.\n"
+                    "--unit, --vip, --check and --local-files can be repeated, and replace the whole list.\n"
+                    "The value 'none' clears --http, --tcp, --check, --gateway, --device, --local-files or a timeout.\n"
                     "Without options, the command reads the members and timeouts of the units again.\n\n"
                     "Examples:\n"
                     "  relevo service update nginx --http /health --add-vip 2001:db8::20\n"

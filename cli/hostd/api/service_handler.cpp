@@ -2,7 +2,6 @@
 #include "cli/hostd/api/service_handler.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include <nlohmann/json.hpp>
 
@@ -11,6 +10,7 @@
 #include "cli/hostd/api/responses.hpp"
 #include "cli/plans/service/lifecycle.hpp"
 #include "cli/plans/service/logs.hpp"
+#include "cli/plans/service/options.hpp"
 #include "cli/plans/service/preconditions.hpp"
 #include "cli/plans/service/procedure.hpp"
 #include "cli/plans/service/removal.hpp"
@@ -35,57 +35,45 @@ namespace {
 using nlohmann::json;
 using service::Request;
 
-/// A member of the request body, with its option in `relevo service`.
-template <class Value>
-struct ServiceMember {
-  const char* name;
-  const char* option;
-  Value Request::* value;
-};
-using TextMember = ServiceMember<std::string>;
-using ListMember = ServiceMember<Strings>;
-constexpr std::array text_members{TextMember{"service", "", &Request::service},
-                                  TextMember{"unit", "", &Request::unit},
-                                  TextMember{"vip", "--vip ", &Request::vip},
-                                  TextMember{"service_name", "--name ", &Request::name},
-                                  TextMember{"http", "--http ", &Request::http},
-                                  TextMember{"tcp", "--tcp ", &Request::tcp},
-                                  TextMember{"gateway", "--gateway ", &Request::gateway},
-                                  TextMember{"device", "--device ", &Request::device},
-                                  TextMember{"directory", "--directory ", &Request::directory},
-                                  TextMember{"fstype", "--fstype ", &Request::fstype},
-                                  TextMember{"start_timeout", "--start-timeout ", &Request::start_timeout},
-                                  TextMember{"stop_timeout", "--stop-timeout ", &Request::stop_timeout}};
-constexpr std::array list_members{ListMember{"units", "--unit ", &Request::units},
-                                  ListMember{"vips", "--vip ", &Request::vips},
-                                  ListMember{"checks", "--check ", &Request::checks}};
-
 Result<std::string> service_name_of(const json& body) {
   const auto name = body.value("service", json());
   if (!name.is_string()) return fail(ErrorKind::invalid, msg::api::request_string_expected("service"));
   return name.get<std::string>();
 }
 
+/// Stores one member of a request body.
+Status read_service_option(const service::RequestOption& option, const json& value, Request& request) {
+  const bool is_update = !request.service.empty();
+  const auto name = option.api_name;
+  if (is_update && option.is_clearable && value == json::array()) {
+    option.set(request, {service::no_value});
+    return {};
+  }
+  // An update treats an empty value as absent, so it would ignore an attempt to clear a setting in that way.
+  if (is_update && !option.is_clearable && (value == json("") || value == json::array()))
+    return fail(ErrorKind::invalid, msg::service_api::member_empty(name));
+  const bool is_valid = std::visit([&](auto member) { return decode_into(value, request.*member); }, option.member);
+  if (option.is_list() && (!is_valid || value.size() != option.values(request).size()))
+    return fail(ErrorKind::invalid, msg::service_api::list_expected(name));
+  if (!is_valid)
+    return fail(ErrorKind::invalid,
+                option.is_flag() ? msg::service_api::boolean_expected(name) : msg::api::request_string_expected(name));
+  if (is_update && option.opposite != nullptr) request.*option.opposite = value == false;
+  return {};
+}
+
 /// Parses the body of an addition or an update, and validates its syntax.
 Result<Request> service_request_of(const json& body, bool is_update) {
-  if (const auto name = service_name_of(body); is_update && !name) return pass(name.error());
-  // An update treats an empty value as absent, so it would ignore an attempt to clear a setting in that way.
-  for (const auto& [name, value] : body.items())
-    if (is_update && name != "checks" && (value == json("") || value == json::array()))
-      return fail(ErrorKind::invalid, msg::service_api::member_empty(name));
   Request request;
-  for (const auto& member : text_members)
-    if (!decode_into(body.value(member.name, json("")), request.*member.value))
-      return fail(ErrorKind::invalid, msg::api::request_string_expected(member.name));
-  for (const auto& member : list_members) {
-    const auto list = body.value(member.name, json::array());
-    if (!decode_into(list, request.*member.value) || list.size() != (request.*member.value).size())
-      return fail(ErrorKind::invalid, msg::service_api::list_expected(member.name));
+  if (is_update) {
+    const auto name = service_name_of(body);
+    if (!name) return pass(name.error());
+    if (name->empty()) return fail(ErrorKind::invalid, msg::service_api::member_empty("service"));
+    request.service = *name;
   }
-  if (is_update && body.contains("checks") && request.checks.empty()) request.checks = {service::no_value};
-  if (!decode_into(body.value("everywhere", json(false)), request.everywhere))
-    return fail(ErrorKind::invalid, msg::service_api::boolean_expected("everywhere"));
-  request.no_everywhere = is_update && body.contains("everywhere") && !request.everywhere;
+  for (const auto& option : service::request_options())
+    if (const auto value = body.find(option.api_name); option.is_in_api(is_update) && value != body.end())
+      if (const auto read = read_service_option(option, *value, request); !read) return pass(read.error());
   edit::EditResult mistakes;
   (void)service::parse_request(request, mistakes);
   if (!mistakes.errors.empty()) return fail(ErrorKind::invalid, join_messages(mistakes.errors, "\n"));
@@ -93,18 +81,12 @@ Result<Request> service_request_of(const json& body, bool is_update) {
 }
 
 std::string settings_command(const Request& request) {
-  const bool is_addition = request.service.empty();
-  std::string operands, options;
-  const auto append = [&](std::string_view option, const std::string& value) {
-    if (!value.empty()) (option.empty() ? operands : options) += fmt::format(" {}{}", option, shell_argument(value));
-  };
-  for (const auto& member : text_members) append(member.option, request.*member.value);
-  for (const auto& member : list_members)
-    for (const auto& value : request.*member.value)
-      append(is_addition && member.value == &Request::units ? "" : member.option, value);
-  if (request.everywhere) options += " --everywhere";
-  if (request.no_everywhere) options += " --no-everywhere";
-  return fmt::format("relevo service {}{}{}", is_addition ? "add" : "update", operands, options);
+  std::string command = request.service.empty() ? "relevo service add" : "relevo service update";
+  for (const auto& [flag, value] : service::arguments_of(request)) {
+    if (!flag.empty()) command += " " + flag;
+    if (!value.empty()) command += " " + shell_argument(value);
+  }
+  return command;
 }
 
 using OnEnd = std::function<void(const ProcedureResult&)>;
@@ -147,7 +129,7 @@ json node_checks_json(const Request& request, const ProcedureResult& result) {
   const auto current = service::service_of(document, request).value_or(service::Service());
   const auto wanted = service::parse_request(request, ignored, current.definition);
   auto reports = service::decode_reports(result.node_answer, edit::node_names(document));
-  service::judge_legacy_nodes(request, wanted, reports);
+  service::refuse_unknown_options(request, reports);
   const auto differences = service::compare_nodes(wanted, reports);
   auto checks = json::array();
   for (const auto& [node, report] : reports) {
@@ -196,7 +178,8 @@ void change_service_settings(const ServiceCall& call, const json& body, bool is_
   if (mode == service::Mode::apply)
     log::write(Level::notice,
                msg::http_api::log_admin_request(call.caller.session.user, is_update ? "services/update" : "services"));
-  const service::Environment environment{call.changes.agents(), session::address_checker(call.services.root.prefix)};
+  const service::Environment environment{call.changes.agents(), session::address_checker(call.services.root.prefix),
+                                         call.services.host};
   preview_or_apply(call,
                    is_update ? service::update(request->service, *request, environment, mode)
                              : service::addition(*request, environment, mode),

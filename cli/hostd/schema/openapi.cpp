@@ -1,4 +1,4 @@
-// Combines the route table, the table of change requests and schemas.json.
+// Combines the route table, the table of change requests, the options of a service and schemas.json.
 #include "cli/hostd/schema/openapi.hpp"
 
 #include <algorithm>
@@ -8,6 +8,7 @@
 
 #include "cli/hostd/schema/change_types.hpp"
 #include "cli/hostd/schema/route_table.hpp"
+#include "cli/plans/service/options.hpp"
 #include "common/base/text.hpp"
 #include "common/message/parse_json.hpp"
 
@@ -42,6 +43,19 @@ json change_schema(const ChangeType& type) {
   schema["x-role"] = role_name(type.role);
   if (!type.command.empty()) schema["description"] = fmt::format("Equivalent command: {}", type.command);
   return schema;
+}
+
+/// Returns the options of a service in the form of `members` in schemas.json.
+json service_member_schemas() {
+  auto members = json::object();
+  for (const auto& option : service::request_options()) {
+    if (option.api_name.empty()) continue;
+    json schema{{"type", option.is_flag() ? "boolean" : "string"}};
+    if (option.is_list()) schema = {{"type", "array"}, {"items", schema}};
+    schema["description"] = option.api_description;
+    members[std::string(option.api_name)] = {{"required", option.is_required}, {"schema", std::move(schema)}};
+  }
+  return members;
 }
 
 json request_content(const Route& route, const json& members) {
@@ -106,7 +120,8 @@ json operation_of(const Route& route, const json& definitions) {
 }
 
 std::string generate() {
-  const auto definitions = parse_json(schemas_json());
+  auto definitions = parse_json(schemas_json());
+  definitions["members"].update(service_member_schemas());
   json document{{"openapi", "3.1.0"}, {"info", definitions.at("info")}, {"components", definitions.at("components")}};
   for (const auto& type : change_types())
     document["components"]["schemas"]["Change"]["oneOf"].push_back(change_schema(type));

@@ -1,15 +1,24 @@
 // The table of routes.
 #include "cli/hostd/schema/route_table.hpp"
 
+#include "cli/plans/service/options.hpp"
+
 namespace relevo::cli::hostd::api {
+namespace {
+
+/// Returns the members of the body of an update, or else of an addition.
+std::vector<std::string_view> service_members(bool is_update) {
+  std::vector<std::string_view> members;
+  if (is_update) members.emplace_back("service");
+  for (const auto& option : service::request_options())
+    if (option.is_in_api(is_update)) members.push_back(option.api_name);
+  return members;
+}
+
+}  // namespace
 
 std::span<const Route> routes() {
   using resmgr::Right;
-  const auto with_settings = [](std::vector<std::string_view> members) {
-    members.insert(members.end(), {"service_name", "http", "tcp", "gateway", "device", "directory", "fstype",
-                                   "start_timeout", "everywhere", "stop_timeout", "units", "vips", "checks"});
-    return members;
-  };
   // `apply` and `PUT config` need only Right::read here, because the resource manager checks each changed element.
   // clang-format off
   static const std::vector<Route> all{
@@ -76,13 +85,13 @@ std::span<const Route> routes() {
        "ServiceLog", "Get the journal of a service from all nodes", {}, {"lines", "since", "node"}},
       // The node checks and a health check's command run as root on every node, which no ACL can permit.
       {Endpoint::plan_service, "POST", "services/plan", Role::admin, Right::exempt, Effect::reads,
-       "Plan", "Check the nodes, and preview a new service", with_settings({"unit", "vip"})},
+       "Plan", "Check the nodes, and preview a new service", service_members(false)},
       {Endpoint::change_service, "POST", "services", Role::admin, Right::exempt, Effect::changes,
-       "ServiceResult", "Make a systemd unit highly available", with_settings({"unit", "vip"})},
+       "ServiceResult", "Make a systemd unit highly available", service_members(false)},
       {Endpoint::plan_service, "POST", "services/update/plan", Role::admin, Right::exempt, Effect::reads,
-       "Plan", "Check the nodes, and preview new settings of a service", with_settings({"service"})},
+       "Plan", "Check the nodes, and preview new settings of a service", service_members(true)},
       {Endpoint::change_service, "POST", "services/update", Role::admin, Right::exempt, Effect::changes,
-       "ServiceResult", "Change the settings of a service", with_settings({"service"})},
+       "ServiceResult", "Change the settings of a service", service_members(true)},
       {Endpoint::plan_service, "POST", "services/move/plan", Role::viewer, Right::read, Effect::reads,
        "Plan", "Preview the move of a service", {"service", "node"}},
       {Endpoint::change_service, "POST", "services/move", Role::operating, Right::read, Effect::changes,

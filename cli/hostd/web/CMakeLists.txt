@@ -11,5 +11,6 @@ add_custom_command(
   COMMAND python3 -B pack.py ${CMAKE_CURRENT_BINARY_DIR}/files.cpp vendor/preact/LICENSE ${bundle}
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
   DEPENDS ${page_sources} index.html icon.svg pack.py translations.py ${catalogue} ${PROJECT_SOURCE_DIR}/common/message/generate.py
+          ${PROJECT_SOURCE_DIR}/cli/plans/service/options.toml ${PROJECT_SOURCE_DIR}/cli/plans/service/generate_options.py
   COMMENT "Bundling the web UI" VERBATIM)
 relevo_library(cli_hostd_web PURE SOURCES ${CMAKE_CURRENT_BINARY_DIR}/files.cpp)

@@ -1,14 +1,17 @@
 // Describes a dialog that collects the values of a change. parts/form.tsx shows it.
 import type { ComponentChildren } from "preact";
 import type { Order } from "./model";
-import type { Word } from "./words";
+import type { Language, Word } from "./words";
 
 export type Values = Record<string, string>;
 
+/** A text that is not in the words of the web UI. */
+export type Translated = Record<Language, string>;
+
 export interface InputSpec {
   name: string;
-  label: Word;
-  hint?: Word;
+  label: Word | Translated;
+  hint?: Word | Translated;
   isOptional?: boolean;
   isMultiline?: boolean;
   /** The allowed values, each with its label. */

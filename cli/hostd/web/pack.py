@@ -6,11 +6,15 @@ import json
 import os
 import sys
 import zlib
+from pathlib import Path
 
 from translations import patterns_by_language
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "plans/service"))
+from generate_options import form_inputs  # noqa: E402
+
 # Everything that a browser loads, compressed: the page must also arrive where the network is in trouble.
-BUDGET = 108 * 1024
+BUDGET = 112 * 1024
 FILES = [
     ("/manage", "index.html", "text/html; charset=utf-8"),
     ("/manage/app.js", "app.js", "text/javascript; charset=utf-8"),
@@ -49,8 +53,8 @@ def main():
     patterns = patterns_by_language()
     with open(os.path.join(folder, "sentences.es.json"), "w", encoding="utf-8") as file:
         file.write(compact_json(names_and_patterns(patterns["es"])))
-    # words.ts declares this constant. The directive must be the first statement of the script.
-    english = f'"use strict";const ENGLISH_PATTERNS={compact_json(patterns["en"])};\n'.encode()
+    # words.ts and service_form.ts declare these constants. The directive must be the first statement of the script.
+    english = f'"use strict";const ENGLISH_PATTERNS={compact_json(patterns["en"])},SERVICE_OPTIONS={compact_json(form_inputs())};\n'.encode()
     arrays, entries, total = [], [], 0
     for number, (path, name, kind) in enumerate(FILES):
         data = open(os.path.join(folder, name), "rb").read()

@@ -21,7 +21,7 @@ enum class NodeAction : std::uint8_t {
   prepare,  ///< disable the units at boot, and treat their running copies
   inspect,  ///< wait for the start guards, and report the sockets of the running service
   restore,  ///< return the units to their previous state
-  connect,  ///< examine the firewall, and connect to the service; this and the later actions are unknown to 0.3.0
+  connect,  ///< examine the firewall, and connect to the service
   release,  ///< wait until the start guards of a removed service are gone
   cleanup,  ///< clear the failures of resources on the node
   trial,    ///< run the trial start; any result other than a pass is a warning
@@ -57,13 +57,11 @@ struct NodeRequest {
   std::string holder{};  ///< the node with the addresses
   bool holds_address = false;
   bool is_settled = false;  ///< for `inspect`: no unit has just started, so no further port will open
-  bool is_legacy = false;   ///< the sender runs release 0.3.0, which creates no start guard
 };
 
 /// The answer of one node.
 struct NodeReport {
   std::vector<UserMessage> problems{}, warnings{};
-  UnitState unit{};                     ///< of the first unit, for release 0.3.0
   std::map<std::string, bool> files{};  ///< whether each file in the unit's command exists
   std::optional<takeover::Listeners> listeners{};
   std::string file_system_uuid{};
@@ -76,20 +74,22 @@ struct NodeReport {
   std::map<std::string, UnitState> states{};  ///< of all members
   std::set<std::pair<std::uint16_t, UserMessage>> blocked_ports{};
   bool has_passed_trial = false;
-  bool is_legacy = false;  ///< the node runs release 0.3.0, which reports nothing after `open_ports`
+  Names data_paths{};  ///< the data that does not move with the service, except what the user has accepted
+  /// For `check`: the resources of the units that have such data, also if it is accepted. Release 0.4.0 sends none.
+  std::optional<Names> data_units{};
+  Names known_options{};  ///< the names of the options that the node's release reads; encode_report() adds them
+  bool is_legacy = false;
 };
 
 /// The reports by node. For a node that has not answered, the cause is the only problem.
 using NodeReports = std::map<std::string, NodeReport>;
 
-/// Returns whether release 0.3.0 reads all options of the request.
-[[nodiscard]] bool is_legacy_request(const Request& request);
 /// Returns the arguments of the relevo-hostd request `service`, as JSON text.
 [[nodiscard]] std::string encode_requests(const std::map<std::string, NodeRequest>& by_node);
 /// Parses the part of those arguments that one node receives. Errors: invalid.
 Result<NodeRequest> decode_request(std::string_view text);
 /// Returns the text that a node prints.
-[[nodiscard]] std::string encode_report(const NodeReport& report);
+[[nodiscard]] std::string encode_report(NodeReport report);
 /// Parses the answer of relevo-hostd. The result has an entry for each of `nodes`.
 [[nodiscard]] NodeReports decode_reports(std::string_view answer, const std::vector<std::string>& nodes);
 

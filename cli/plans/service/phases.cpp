@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "cli/plans/service/placement.hpp"
 #include "cli/plans/service/removal.hpp"
 #include "cli/plans/service/status.hpp"
 #include "common/xml/tree.hpp"
@@ -103,7 +104,7 @@ cib::Document trial_configuration(const procedure::Observation& state, const Ser
 }  // namespace
 
 std::vector<Phase> plan_phases(const procedure::Observation& state, const Service& current, const cib::Document& target,
-                               const Service& wanted) {
+                               const Service& wanted, const std::string& start_node) {
   std::vector<Phase> phases;
   auto previous = state.document().clone();
   const auto add = [&](Phase::Kind kind, cib::Document next, const Names& resources) {
@@ -116,15 +117,23 @@ std::vector<Phase> plan_phases(const procedure::Observation& state, const Servic
   auto watched = starting;
   if (current.definition.everywhere != wanted.definition.everywhere)
     for (const auto& unit : wanted.units) watched.push_back(unit.id);
-  if (!starting.empty() && !status_of(state, current).node.empty())
-    add(Phase::Kind::trial, trial_configuration(state, current, target, wanted, starting), watched);
-  add(Phase::Kind::final, target.clone(), watched);
+  if (!start_node.empty() || (!starting.empty() && !status_of(state, current).node.empty())) {
+    auto trial = trial_configuration(state, current, target, wanted, starting);
+    prefer_start_node(trial, wanted, start_node);
+    add(Phase::Kind::trial, std::move(trial), watched);
+  }
+  auto last = target.clone();
+  // An interrupted addition may have left the constraint.
+  prefer_start_node(last, wanted, "");
+  add(Phase::Kind::final, std::move(last), watched);
   return phases;
 }
 
 std::vector<cib::Operation> preview_operations(const procedure::Observation& state, const Service& current,
-                                               const cib::Document& target, const Service& wanted) {
+                                               const cib::Document& target, const Service& wanted,
+                                               const std::string& start_node) {
   const auto trial = in_trial_order(state, current, target, wanted, resources_to_start(state, current, target, wanted));
+  prefer_start_node(trial, wanted, start_node);
   return operations_of(state.document(), {patch_between(state.document(), trial)}).value();
 }
 

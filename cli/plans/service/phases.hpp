@@ -4,6 +4,7 @@
 //      A change of the file system stops all units.
 //   2. Trial. The start of a group member restarts all later ones, so new members start behind the running ones.
 //      They have critical=false, so their failure does not move the service. A replaced address still runs.
+//      A new service has this phase only if a temporary constraint must start it beside its data (placement.hpp).
 //   3. Final. The members take their final positions, which starts and stops none of them.
 //
 // The first two phases are omitted if they have nothing to do. A revert is a change to the previous configuration.
@@ -28,11 +29,12 @@ struct Phase {
 
 /// Returns the phases from the `current` service in `state` to the `wanted` one in `target`. One of them can be empty.
 [[nodiscard]] std::vector<Phase> plan_phases(const procedure::Observation& state, const Service& current,
-                                             const cib::Document& target, const Service& wanted);
+                                             const cib::Document& target, const Service& wanted,
+                                             const std::string& start_node = {});
 /// Returns the change as one commit for a preview. It has the order of the trial, so its forecast has no false restart.
 [[nodiscard]] std::vector<cib::Operation> preview_operations(const procedure::Observation& state,
                                                              const Service& current, const cib::Document& target,
-                                                             const Service& wanted);
+                                                             const Service& wanted, const std::string& start_node = {});
 /// Returns the operations that apply the patches in order. Changes to other elements are preserved.
 Result<std::vector<cib::Operation>> operations_of(const cib::Document& document,
                                                   const std::vector<std::string>& patches);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "cli/plans/service/options.hpp"
 #include "cli/plans/service/status.hpp"
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
@@ -102,16 +103,13 @@ UnitSets merged_unit_sets(const NodeReports& reports) {
   return sets;
 }
 
-void judge_legacy_nodes(const Request& request, const Definition& wanted, NodeReports& reports) {
-  for (auto& [node, report] : reports) {
-    if (!report.is_legacy) continue;
-    const bool is_refused = std::ranges::any_of(report.problems, [](const UserMessage& one) {
-      return one.is(msg::service::exists) || one.is(msg::service::two_checks) || one.is(msg::service::url_uses_tls);
-    });
-    if (is_refused || !is_legacy_request(request)) report.problems = {msg::service_update::node_too_old()};
-    report.warnings.push_back(msg::service_update::node_has_no_guard());
-    report.states[wanted.unit] = report.unit;
-  }
+void refuse_unknown_options(const Request& request, NodeReports& reports) {
+  for (auto& [node, report] : reports)
+    for (const auto& option : request_options())
+      // A node that has not answered lists no options, and already has a problem.
+      if (!report.known_options.empty() && !is_listed(report.known_options, option.name) && !option.nodes_may_ignore &&
+          !option.values(request).empty())
+        report.problems.push_back(msg::service_update::option_unknown_to_node(option.flag()));
 }
 
 std::vector<UserMessage> required_unit_problems(const procedure::Observation& state, const Service& current,

@@ -29,8 +29,8 @@ Status check_change(const procedure::Observation& state, const Service& current,
 
 /// Returns the units and timeouts that cover all nodes.
 [[nodiscard]] UnitSets merged_unit_sets(const NodeReports& reports);
-/// Gives each node of release 0.3.0 a problem if it cannot perform the request, and otherwise a warning.
-void judge_legacy_nodes(const Request& request, const Definition& wanted, NodeReports& reports);
+/// Gives a node a problem for each option of the request that its release would ignore, but must not.
+void refuse_unknown_options(const Request& request, NodeReports& reports);
 /// Returns a problem for each unit that would start too late for a unit that requires it, or stop while that one runs.
 [[nodiscard]] std::vector<UserMessage> required_unit_problems(const procedure::Observation& state,
                                                               const Service& current, const Definition& wanted,

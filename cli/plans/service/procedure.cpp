@@ -5,13 +5,16 @@
 #include <utility>
 
 #include "cli/plans/service/creation.hpp"
+#include "cli/plans/service/placement.hpp"
 #include "cli/plans/service/preconditions.hpp"
 #include "cli/plans/service/rollout.hpp"
 #include "cli/plans/service/summary.hpp"
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/doctor.hpp"
+#include "common/message/codes/local_data.hpp"
 #include "common/message/codes/service.hpp"
+#include "common/message/codes/service_placement.hpp"
 #include "common/message/codes/service_update.hpp"
 #include "resmgr/model/unit_name.hpp"
 #include "resmgr/procedure/failed_action.hpp"
@@ -42,14 +45,16 @@ std::uint16_t http_port(const NodeReport& active) {
   return other == active.open_ports.end() || std::ranges::count(active.open_ports, 80) != 0 ? 80 : *other;
 }
 
+Names data_paths_of(const NodeReports& reports) {
+  Names paths;
+  for (const auto& [node, report] : reports) std::ranges::copy(report.data_paths, std::back_inserter(paths));
+  return paths;
+}
+
 class Update final : public procedure::StepMachine {
  public:
   Update(Request request, Environment environment, Mode mode)
-      : request_(std::move(request)), environment_(std::move(environment)), mode_(mode) {
-    // Release 0.3.0 reads only `unit` and `vip`.
-    if (request_.unit.empty() && request_.units.size() == 1) request_.unit = std::exchange(request_.units, {}).front();
-    if (request_.vip.empty() && request_.vips.size() == 1) request_.vip = std::exchange(request_.vips, {}).front();
-  }
+      : request_(std::move(request)), environment_(std::move(environment)), mode_(mode) {}
 
   Step next(const cib::Document& document, const forecast::Conditions& conditions, const Outcome& outcome) override {
     if (const auto& error = outcome.read_error) return unknown_outcome(*error);
@@ -64,6 +69,7 @@ class Update final : public procedure::StepMachine {
   enum class Stage : std::uint8_t {
     beginning,
     checking,
+    confirming,
     preparing,
     changing,
     settling,
@@ -81,6 +87,9 @@ class Update final : public procedure::StepMachine {
         return begin(state);
       case Stage::checking:
         return outcome.has_succeeded() ? after_check(state, reports()) : failure_step(outcome.cause());
+      case Stage::confirming:
+        return outcome.has_succeeded() ? ask_nodes(Stage::preparing, NodeAction::prepare)
+                                       : failure_step(outcome.cause());
       case Stage::preparing:
         return after_prepare(state, reports());
       case Stage::changing:
@@ -213,6 +222,37 @@ class Update final : public procedure::StepMachine {
         Error(is_new() ? msg::service::checks_failed(name(), all) : msg::service_update::checks_failed(name(), all)));
   }
 
+  /// Sets `start_node_`, and says whose data the clients will see. Returns whether the user was warned.
+  bool judge_local_data(const Observation& state, const cib::Document& target) {
+    const auto warnings_before = summary_.warnings.size();
+    if (request_.service.empty() && !wanted_.definition.file_system)
+      summary_.info.push_back(msg::local_data::own_files());
+    const auto paths = data_paths_of(checked_);
+    summary_.add_local_data(name(), paths);
+    auto data_nodes =
+        nodes_running_beside_data(original_, wanted_, checked_, environment_.local_node, prediction_.address_node);
+    auto placement = place_beside_data(original_, wanted_, target, prediction_, data_nodes, *conditions_);
+    prediction_ = std::move(placement.prediction);
+    start_node_ = std::move(placement.start_node);
+    // In a service that is stopped, no copy replaces the running one.
+    if (!data_nodes.empty() && !prediction_.unit_nodes.empty()) {
+      const auto& node = prediction_.address_node;
+      if (placement.obstacle.empty())
+        summary_.info.push_back(msg::service_placement::beside_data(name(), node));
+      else
+        summary_.warnings.push_back(
+            msg::service_placement::replaced(name(), data_nodes.front(), node, placement.obstacle));
+      if (const auto holder = status_of(state, wanted_).node; !start_node_.empty() && !holder.empty() && holder != node)
+        summary_.info.push_back(msg::service_placement::address_moves(holder, node));
+      std::erase_if(data_nodes, [&](const auto& one) { return is_listed(prediction_.unit_nodes, one); });
+      // With --local-files, the user has accepted that each node has other data.
+      if (!data_nodes.empty())
+        (paths.empty() ? summary_.info : summary_.warnings)
+            .push_back(msg::service_placement::copies_stop(name(), join(data_nodes, ", ")));
+    }
+    return summary_.warnings.size() > warnings_before;
+  }
+
   Step after_check(const Observation& state, NodeReports reports) {
     checked_ = std::move(reports);
     sets_ = merged_unit_sets(checked_);
@@ -220,7 +260,7 @@ class Update final : public procedure::StepMachine {
       sets_.clear();
       return begin(state);
     }
-    judge_legacy_nodes(request_, wanted_.definition, checked_);
+    refuse_unknown_options(request_, checked_);
     auto problems = reported_problems(checked_);
     std::ranges::copy(compare_nodes(wanted_.definition, checked_), std::back_inserter(problems));
     std::ranges::copy(required_unit_problems(state, original_, wanted_.definition, sets_),
@@ -233,16 +273,20 @@ class Update final : public procedure::StepMachine {
     summary_.info.push_back(msg::service::checked(join(wanted_.definition.units, ", "), join(prediction_.nodes, ", ")));
     summary_.add_units(target->document, wanted_, sets_);
     if (!is_new()) summary_.add_disruption(status_of(state, original_), wanted_.definition, prediction_.address_node);
+    const bool has_warned = judge_local_data(state, target->document);
     // The ports of the units are known only when they run, so such a check is added in a second pass.
     const bool needs_port =
         request_.http.starts_with('/') && std::ranges::none_of(original_.definition.checks, &HealthCheck::is_http);
     if (mode_ == Mode::apply) {
       if (needs_port) http_path_ = std::exchange(request_.http, {});
-      return ask_nodes(Stage::preparing, NodeAction::prepare);
+      if (!has_warned || !environment_.confirm || target->change.operations.empty())
+        return ask_nodes(Stage::preparing, NodeAction::prepare);
+      stage_ = Stage::confirming;
+      return {.kind = Step::Kind::perform, .perform = environment_.confirm};
     }
     report_copies(msg::service::would_disable, msg::service::would_stop);
     if (needs_port) summary_.info.push_back(msg::service_update::would_find_port());
-    return {.edit = {preview_operations(state, original_, target->document, wanted_)}};
+    return {.edit = {preview_operations(state, original_, target->document, wanted_, start_node_)}};
   }
 
   Step after_prepare(const Observation& state, const NodeReports& reports) {
@@ -260,7 +304,8 @@ class Update final : public procedure::StepMachine {
       return restore_units(state, msg::service_update::changed_by_other());
     if (target->change.operations.empty()) return settle(state);
     stage_ = Stage::changing;
-    rollout_.emplace(state, target->current, target->document, wanted_, Rollout::Purpose::change);
+    rollout_.emplace(state, target->current, target->document, wanted_, Rollout::Purpose::change,
+                     target->current.units.empty() ? start_node_ : "");
     return continue_change(state, {});
   }
 
@@ -303,7 +348,6 @@ class Update final : public procedure::StepMachine {
         status.node != address_node_ || status.stopped_resource != stopped_resource_)
       return settle(state);
     active_ = reports.contains(address_node_) ? reports.at(address_node_) : NodeReport();
-    if (active_.is_legacy) active_.ports[wanted_.definition.address] = active_.open_ports;
     if (!http_path_.empty()) return add_http_check(state);
     inspected_ = std::move(reports);
     const bool has_ports = !active_.udp_ports.empty() ||
@@ -314,23 +358,19 @@ class Update final : public procedure::StepMachine {
   Step add_http_check(const Observation& state) {
     if (rollout_ && rollout_->is_uncertain(state.document()))
       return unknown_outcome(Error(msg::service_update::changed_by_other()));
-    // Release 0.3.0 compares each request with the whole service, so the request of an addition stays complete.
-    if (!request_.service.empty()) request_ = {.service = name()};
+    request_ = {.service = name()};
     const auto target = parse_ip(wanted_.definition.address, http_port(active_));
     const auto url = (target ? "http://" + to_string(*target) : "http ") + std::exchange(http_path_, {});
-    if (request_.service.empty())
-      request_.http = url;
-    else
-      request_.add_checks = {url};
+    request_.add_checks = {url};
     summary_.info.push_back(msg::service_update::adding_check(url));
     return begin_change(state);
   }
 
   /// What fails here is not a fault of the configuration, so the service stays.
-  Step finish(const Observation& state, NodeReports connected) {
-    std::erase_if(connected, [](const auto& one) { return one.second.is_legacy; });
+  Step finish(const Observation& state, const NodeReports& connected) {
     const auto status = status_of(state, wanted_);
     summary_.add_node_warnings(inspected_);
+    summary_.add_local_data(name(), data_paths_of(inspected_));
     if (!is_new()) summary_.add_differences(original_.definition, wanted_.definition);
     auto problems = reported_problems(inspected_);
     std::ranges::copy(reported_problems(connected), std::back_inserter(problems));
@@ -345,8 +385,7 @@ class Update final : public procedure::StepMachine {
     summary_.add_result(status, active_, nonlocal_bind_advice(wanted_.definition, checked_));
     if (prediction_.lacks_fencing && !wanted_.definition.everywhere)
       summary_.warnings.push_back(msg::service::unfenced());
-    std::erase_if(prediction_.nodes, [&](const auto& node) { return checked_[node].is_legacy; });
-    return prediction_.nodes.empty() ? Step() : ask_nodes(Stage::trying, NodeAction::trial);
+    return ask_nodes(Stage::trying, NodeAction::trial);
   }
 
   Step revert(const Observation& state, const Error& cause) {
@@ -406,6 +445,7 @@ class Update final : public procedure::StepMachine {
   bool was_running_ = false, has_resolved_aliases_ = false;
   std::string http_path_;  ///< of a check whose port is not known yet
   Prediction prediction_;
+  std::string start_node_;  ///< see Placement
   UnitSets sets_;
   NodeReports checked_, inspected_;  ///< before and after the change
   NodeReport active_;                ///< the inspection of the node with the addresses

@@ -2,7 +2,8 @@
 //
 // An addition and an update have the same steps:
 //
-//   1. Check the request, the cluster and every node. A failure changes nothing.
+//   1. Check the request, the cluster and every node. A failure changes nothing. Search for data that does not move,
+//      and choose the node on which a new service starts (see placement.hpp).
 //   2. Disable the units on every node, and stop the copies of new units that the cluster would not keep.
 //   3. Commit the phases of the change (see phases.hpp), and wait for each.
 //   4. Verify the start guards, and test the ports from another node.
@@ -13,6 +14,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 
@@ -25,10 +27,13 @@ namespace relevo::cli::service {
 using procedure::Outcome;
 using procedure::Step;
 
-/// What an addition or an update needs from its host. Its next() calls the two functions, which can block.
+/// What an addition or an update needs from its host. Its next() calls the first two functions, which can block.
 struct Environment {
   edit::MetadataLoader load_metadata;
   edit::AddressProbe probe_address;
+  std::string local_node{};  ///< a new service starts here if several nodes run it beside their data
+  /// Optional. A step `perform` calls it before the first change, after a warning about data. An error ends the run.
+  std::function<Status()> confirm{};
 };
 
 /// Whether a procedure changes anything. A preview ends with `done` after the checks. That step has the change in

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <tuple>
 
 #include "cli/hostd/protocol/loopback.hpp"
 #include "common/base/text.hpp"
@@ -157,6 +158,22 @@ void parse_checks(const Request& request, bool is_complete, const Definition& cu
       [&](const std::string& text) { return parse_check(text, definition.address); }, result);
 }
 
+Result<std::string> parse_local_file(std::string pattern) {
+  while (pattern.size() > 1 && pattern.ends_with('/')) pattern.pop_back();
+  const auto is_control = [](unsigned char c) { return c < ' ' || c == '\x7f'; };
+  if (pattern.find_first_of("/*") != 0 || std::ranges::any_of(pattern, is_control))
+    return fail(msg::service_update::local_files_invalid(pattern));
+  return pattern;
+}
+
+void parse_local_files(const Request& request, Definition& definition, edit::EditResult& result) {
+  if (request.local_files == Names{no_value}) return definition.local_files.clear();
+  // The meta attribute separates its patterns by commas, so a pattern cannot contain one.
+  const auto given = request.local_files.empty() ? Names() : split(join(request.local_files, ","), ',');
+  change_list(definition.local_files, {"local_files", given, {}, {}, !request.service.empty(), false}, parse_local_file,
+              result);
+}
+
 /// Returns whether the option is valid.
 bool parse_timeout(const std::string& text, std::chrono::milliseconds longest,
                    std::optional<std::chrono::milliseconds>& timeout) {
@@ -217,6 +234,23 @@ std::string timeout_text(std::chrono::milliseconds time) {
   return time % 1s == 0s ? fmt::format("{}s", time / 1s) : fmt::format("{}ms", time.count());
 }
 
+Request request_of(const Definition& definition) {
+  Request request{.service = definition.name,
+                  .name = definition.name,
+                  .gateway = definition.gateway,
+                  .vips = definition.addresses,
+                  .local_files = definition.local_files,
+                  .everywhere = definition.everywhere};
+  for (const auto& unit : definition.units) request.units.push_back(short_unit_name(unit));
+  for (const auto& check : definition.checks) request.checks.push_back(health::check_text(check, definition.address));
+  if (const auto& mount = definition.file_system)
+    std::tie(request.device, request.directory, request.fstype) =
+        std::tie(mount->device, mount->directory, mount->type);
+  if (definition.start_timeout) request.start_timeout = timeout_text(*definition.start_timeout);
+  if (definition.stop_timeout) request.stop_timeout = timeout_text(*definition.stop_timeout);
+  return request;
+}
+
 Names typed_addresses(const Request& request) {
   auto all = with_first(request.vip, request.vips);
   all.insert(all.end(), request.add_vips.begin(), request.add_vips.end());
@@ -245,6 +279,7 @@ Definition parse_request(const Request& request, edit::EditResult& result, const
 
   parse_checks(request, is_complete, current, definition, result);
   parse_file_system(request, is_complete, definition, result);
+  parse_local_files(request, definition, result);
   if (definition.everywhere && definition.file_system)
     result.add_error(msg::service::file_system_everywhere(), "everywhere");
   if (!request.gateway.empty()) definition.gateway.clear();

@@ -1,5 +1,5 @@
 // The options of `relevo service add` and `relevo service update` and of their forms in the web UI, and their
-// validation.
+// validation. options.toml describes each member of Request to the front ends.
 #pragma once
 
 #include <chrono>
@@ -19,7 +19,7 @@ using Names = std::vector<std::string>;
 /// Returns whether the list has the name.
 [[nodiscard]] bool is_listed(const Names& names, std::string_view name);
 
-/// The value that clears a check, the gateway, the device or a timeout.
+/// The value that clears a check, the gateway, the device, the local files or a timeout.
 inline constexpr const char* no_value = "none";
 
 /// The options as the user has entered them. An empty member means that the option was not given.
@@ -39,9 +39,9 @@ struct Request {
   std::vector<std::string> add_units{}, add_vips{}, add_checks{};
   std::vector<std::string> remove_units{}, remove_vips{}, remove_checks{};
   std::vector<std::string> local_files{};  ///< each has one pattern, or several that are separated by commas
-  bool everywhere = false;     ///< run the units on all nodes, and move only the addresses
-  bool no_everywhere = false;  ///< run the units only on the node with the addresses
-  bool force = false;          ///< create an address even if another host answers for it
+  bool everywhere = false;                 ///< run the units on all nodes, and move only the addresses
+  bool no_everywhere = false;              ///< run the units only on the node with the addresses
+  bool force = false;                      ///< create an address even if another host answers for it
   bool operator==(const Request&) const = default;
 };
 
@@ -74,6 +74,9 @@ struct Definition {
 /// The definition is usable only if no error was added. Without `current`, only the syntax of an update is validated.
 [[nodiscard]] Definition parse_request(const Request& request, edit::EditResult& result,
                                        const Definition& current = {});
+
+/// Returns the update that would give a service these settings.
+[[nodiscard]] Request request_of(const Definition& definition);
 
 /// Returns the addresses that the request adds or keeps, as they were typed.
 [[nodiscard]] std::vector<std::string> typed_addresses(const Request& request);

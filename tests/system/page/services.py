@@ -94,14 +94,19 @@ def check_edit(lab: Lab, browser: Chromium) -> None:
     browser.click_text("Edit...", PANEL)
     expect(value_of(browser, "#input-units") == "nginx.service worker.service", "the form has the current settings")
     inspect(browser, "service-edit")
-    for name, value in (("vips", SERVICE_ADDRESS), ("checks", ""), ("stop_timeout", "5min")):
+    for name, value in (("vips", SERVICE_ADDRESS), ("checks", ""), ("stop_timeout", "5min"), ("local_files", "/srv/my files\n*.db")):
         browser.fill(f"#input-{name}", value)
     text = preview(browser)
     expect(browser.text("dialog .same code") == f"relevo service update nginx --stop-timeout 5min --vip {SERVICE_ADDRESS} --check none"
+           " --local-files '/srv/my files' --local-files '*.db'"
            and "nodo2 passed the checks" in text and lab.owners(SECOND_ADDRESS), "the preview has only the changed settings, and changes nothing")
     inspect(browser, "service-edit-preview")
     apply(browser)
     expect(not lab.owners(SECOND_ADDRESS) and main_process(lab) == process, "the edit removes the address without a restart")
+    close_dialogs(browser)
+    browser.wait("the list to lose the address", f"!document.querySelector('{PANEL}').innerText.includes('{SECOND_ADDRESS}')")
+    browser.click_text("Edit...", PANEL)
+    expect(value_of(browser, "#input-local_files") == "/srv/my files\n*.db", "the form has the new settings")
     close_dialogs(browser)
 
 

@@ -3,10 +3,12 @@ import { h } from "preact";
 import type { FormSpec, InputSpec } from "../form_spec";
 import { Sheet } from "./sheet";
 import { change, propose } from "../store";
-import { say, visible } from "../words";
+import { languageNow, say, visible } from "../words";
 
 export const openForm = (form: FormSpec) => change({ form });
 export const choicesOf = (values: string[]) => values.map((one): [string, string] => [one, visible(one)]);
+
+const caption = (words: InputSpec["label"]) => (typeof words === "string" ? say(words) : words[languageNow()]);
 
 export function Input({ spec, value, set }: { spec: InputSpec; value: string; set: (value: string) => void }) {
   const { name, label, hint, isOptional, isMultiline, choices, suggestions } = spec;
@@ -14,7 +16,7 @@ export function Input({ spec, value, set }: { spec: InputSpec; value: string; se
   const common = { id, value, required: !isOptional, "aria-describedby": hint && `${id}-hint` };
   return (
     <div class="input">
-      <label for={id}>{say(label)}</label>
+      <label for={id}>{caption(label)}</label>
       {choices ? (
         <select {...common} onChange={(event) => set(event.currentTarget.value)}>
           {choices.map(([choice, title]) => <option value={choice}>{title}</option>)}
@@ -25,7 +27,7 @@ export function Input({ spec, value, set }: { spec: InputSpec; value: string; se
         <input {...common} list={suggestions && `${id}-list`} autocomplete="off" autocapitalize="none" spellcheck={false} onInput={(event) => set(event.currentTarget.value)} />
       )}
       {suggestions && <datalist id={`${id}-list`}>{suggestions.map((one) => <option value={one} />)}</datalist>}
-      {hint && <small id={`${id}-hint`}>{say(hint)}</small>}
+      {hint && <small id={`${id}-hint`}>{caption(hint)}</small>}
     </div>
   );
 }

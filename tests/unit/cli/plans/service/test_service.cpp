@@ -3,12 +3,16 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/plans/service/creation.hpp"
+#include "cli/plans/service/options.hpp"
 #include "cli/plans/service/preconditions.hpp"
 #include "cli/plans/service/procedure.hpp"
 #include "cli/plans/service/removal.hpp"
+#include "cli/plans/service/rollout.hpp"
 #include "cli/plans/service/status.hpp"
 #include "cli/plans/service/summary.hpp"
+#include "common/message/codes/local_data.hpp"
 #include "common/message/codes/service.hpp"
+#include "common/message/codes/service_placement.hpp"
 #include "common/message/codes/service_update.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
@@ -86,6 +90,10 @@ struct SimulatedCluster {
   std::chrono::seconds derived_stop = 270s;
   /// Returns the outcome of a wait, given the number of commits so far.
   std::function<Outcome(int)> on_wait = [](int) { return Outcome(); };
+  Environment environment{address_metadata, {}};
+  NodeReports reports;                ///< what each node reports in addition to the members of the units
+  std::vector<UserMessage> messages;  ///< of the last run, until its first change to a unit or the configuration
+  std::map<std::string, RunningCopy> copies;  ///< the treatment of the first unit in the last run, by node
 
   void settle() {
     auto result = forecast::predict(document, forecast::Conditions::of_file(test_time)).value();
@@ -97,11 +105,15 @@ struct SimulatedCluster {
   }
 
   Step run(const Request& request) {
-    const auto machine = addition(request, {address_metadata, {}});
+    const auto machine = addition(request, environment);
     stops.clear();
+    messages.clear();
+    copies.clear();
     int commits = 0;
     for (Outcome outcome;;) {
       auto step = machine->next(document, forecast::Conditions::of_file(test_time), std::exchange(outcome, {}));
+      for (const auto* list : {&step.info, &step.warnings})
+        if (copies.empty()) messages.insert(messages.end(), list->begin(), list->end());
       if (step.is_last()) return step;
       if (step.kind == Step::Kind::commit) {
         apply_to(document, step.edit.operations);
@@ -109,15 +121,27 @@ struct SimulatedCluster {
         ++commits;
       } else if (step.kind == Step::Kind::wait) {
         outcome = on_wait(commits);
+      } else if (step.kind == Step::Kind::perform) {
+        outcome = Outcome::of(step.perform());
       } else {
-        NodeReport report;
-        for (const auto& unit : request_for(step, "n2").units)
-          report.unit_sets[unit.members.front()] = {.members = unit.members, .stop_timeout = derived_stop};
-        outcome.answer = answer_with({{"status", 200}, {"text", encode_report(report)}});
+        outcome.answer = nlohmann::json{{"n1", reply_of(step, "n1")}, {"n2", reply_of(step, "n2")}}.dump();
       }
     }
   }
 
+  nlohmann::json reply_of(const Step& step, const char* node) {
+    const auto order = request_for(step, node);
+    if (order.action == NodeAction::prepare) copies[node] = order.units.at(0).copy;
+    auto report = reports[node];
+    for (const auto& unit : order.units)
+      report.unit_sets[unit.members.front()] = {.members = unit.members, .stop_timeout = derived_stop};
+    return {{"status", 200}, {"text", encode_report(report)}};
+  }
+
+  [[nodiscard]] UserMessage said(const auto& code) const { return join_messages(messages, "\n").find(code); }
+  [[nodiscard]] std::string node_of(const std::string& name) const {
+    return status_of({document, test_time}, find_service(document, name).value()).node;
+  }
   void change(const Request& request) { REQUIRE(run(request).error.message == ""); }
   [[nodiscard]] Service app() const { return find_service(document, "app").value(); }
   [[nodiscard]] std::string text() const { return xml::print(document.configuration()); }
@@ -348,24 +372,164 @@ TEST_CASE("A change of a service keeps what the request does not name") {
   }
 }
 
-TEST_CASE("A node of release 0.3.0 takes part only in the service requests that it understands") {
-  const auto old =
-      decode_request(R"({"action":"restore","copy":"stop","enabled":true,"unit":"nginx","vip":"192.0.2.20"})").value();
-  CHECK((old.is_legacy && old.service == "nginx" && old.units.at(0).enabled == Names{"nginx.service"}));
-  CHECK(!decode_request(R"({"action":"prepare","node_units":[{"copy":"stop","members":["*.service"]}]})"));
-  const auto after_check = [](const Request& request) {
-    const auto run = addition(request, {address_metadata, {}});
-    (void)run->next(cluster_with_address(), forecast::Conditions::of_file(test_time), {});
-    return run->next(cluster_with_address(), forecast::Conditions::of_file(test_time),
-                     {.answer = answer_with({{"status", 200}, {"text", R"({"problems":[],"active":true})"}})});
+TEST_CASE("Each option of a service reaches the nodes, and has an equivalent command") {
+  for (const auto& option : request_options()) {
+    INFO(option.name);
+    NodeRequest order{.request = {.service = "app"}};
+    option.set(order.request, {"value"});
+    CHECK(request_for(node_step({{"n1", order}}), "n1").request == order.request);
+    CHECK(arguments_of(order.request).size() == 2);
+  }
+  CHECK(options_of({.vip = "a", .name = "n", .vips = {"b"}, .checks = {"tcp 80"}, .everywhere = true}) ==
+        Names{"--vip a", "--name n", "--vip b", "--check 'tcp 80'", "--everywhere"});
+}
+
+TEST_CASE("The requests and reports of a service have the form of release 0.4.0") {
+  const auto request = nlohmann::json::parse(R"({
+    "action": "restore", "service": "old", "service_name": "app", "name": "app", "unit": "a", "units": ["b"],
+    "stop_timeout": "9s", "everywhere": true, "released_units": ["c.service"], "resources": ["r"],
+    "node_units": [{"members": ["a.service"], "copy": "stop", "enabled": ["a.service"], "active": []}],
+    "ports": {"192.0.2.20": [80]}, "udp_ports": [53], "holder": "n1", "holds_address": true, "settled": true})");
+  const auto sent = nlohmann::json::parse(encode_requests({{"n1", decode_request(request.dump()).value()}}));
+  for (const auto& [name, value] : request.items()) CHECK(sent.at("requests").at("n1").at(name) == value);
+
+  const auto report = nlohmann::json::parse(R"({
+    "problems": [{"text": "p"}], "warnings": [{"text": "w"}], "files": {"/f": true}, "listeners": "",
+    "file_system_uuid": "u", "nonlocal_bind": true, "trial_passed": true, "open_ports": [80],
+    "ports": {"192.0.2.20": [80]}, "udp_ports": [53], "images": {"i": "1"},
+    "unit_sets": {"a.service": {"members": ["a.service"], "unmanaged": ["b.service"], "leave_processes": [],
+                                "start_timeout": 7, "stop_timeout": 8}},
+    "states": {"a.service": {"enabled": true, "active": false}}, "blocked_ports": [{"port": 80, "text": "b"}]})");
+  auto reports = decode_reports(answer_with({{"status", 200}, {"text", report.dump()}}), {"n2"});
+  const auto answered = nlohmann::json::parse(encode_report(reports.at("n2")));
+  for (const auto& [name, value] : report.items()) CHECK(answered.at(name) == value);
+  CHECK(!reports.at("n2").data_units);
+
+  // That release can perform every option that it has, and does not need the local files.
+  refuse_unknown_options({.stop_timeout = "9s", .add_units = {"b"}, .local_files = {"/srv"}, .force = true}, reports);
+  CHECK(reports.at("n2").problems.size() == 1);
+  std::erase(reports.at("n2").known_options, "stop_timeout");
+  refuse_unknown_options({.stop_timeout = "9s"}, reports);
+  CHECK(reports.at("n2").problems.back().is(msg::service_update::option_unknown_to_node));
+}
+
+TEST_CASE("A node refuses a service request that it cannot perform as it was meant") {
+  CHECK(!decode_request(GENERATE(R"({"action":"prepare","node_units":[{"copy":"stop","members":["*.service"]}]})",
+                                 R"({"action":"prepare","node_units":[{"copy":"new","members":["a.service"]}]})",
+                                 R"({"action":"prepare","node_units":[7]})", R"({"action":"prepare","unit":"a"})",
+                                 R"({"action":"new","node_units":[]})", R"({"node_units":[]})", "[")));
+}
+
+TEST_CASE("An addition extends the local files of a service, and an update replaces them") {
+  edit::EditResult result;
+  const auto files_after = [&](const char* service, const Names& given) {
+    const auto current = parse_request({.unit = "app", .vip = "192.0.2.20", .local_files = {"/old"}}, result);
+    return parse_request({.service = service, .local_files = given}, result, current).local_files;
   };
-  const auto prepare = after_check({.units = {"nginx"}, .vips = {"192.0.2.20"}});
-  const auto sent = nlohmann::json::parse(prepare.request).at("requests").at("n2");
-  CHECK((sent.at("unit") == "nginx" && sent.at("copy") == "stop" && sent.at("active") == true));
-  CHECK(!prepare.warnings.at(0).find(msg::service_update::node_has_no_guard).empty());
-  CHECK(!after_check({.vip = "192.0.2.20", .units = {"a", "b"}})
-             .error.reason.find(msg::service_update::node_too_old)
-             .empty());
+  CHECK(files_after("", {"/a/", "/b,*.db"}) == Names{"/old", "/a", "/b", "*.db"});
+  CHECK(files_after("app", {"/a"}) == Names{"/a"});
+  CHECK(files_after("app", {}) == Names{"/old"});
+  CHECK(files_after("app", {"none"}).empty());
+  CHECK(result.errors.empty());
+  files_after("app", {GENERATE("", "relative", "/a,", "/a\nb")});
+  CHECK(result.errors.at(0).is(msg::service_update::local_files_invalid));
+}
+
+TEST_CASE("A new service starts on the node where it runs beside its data") {
+  SimulatedCluster cluster;
+  cluster.settle();  // the address starts on n1
+  const NodeReport stopped{.data_paths = {"/var/lib/db"}, .data_units = Names{"db"}};
+  auto running = stopped;
+  running.states["db.service"].is_active = true;
+  cluster.reports = {{"n1", stopped}, {"n2", running}};
+  Request request{.unit = "db", .vip = "192.0.2.20"};
+  const auto add_and_expect = [&](const std::string& node) {
+    cluster.change(request);
+    CHECK(cluster.node_of("db") == node);
+    CHECK(cluster.copies.at(node) == RunningCopy::reload);
+    CHECK(cluster.text().find(temporary_set_suffix) == std::string::npos);
+    CHECK(!cluster.said(msg::local_data::own_files).empty());
+  };
+  const auto expect_obstacle = [&](const auto& cause) {
+    add_and_expect("n1");
+    CHECK(!cluster.said(msg::service_placement::replaced).find(cause).empty());
+    CHECK(cluster.said(msg::service_placement::copies_stop).argument("nodes") == verbatim("n2"));
+  };
+  const auto locate_address = [&](const char* node, const char* score) {
+    const auto location = edit::vip::element(cluster.document.section("constraints"), "rsc_location", "own");
+    for (const auto& [name, value] : edit::Pairs{{"rsc", "vip"}, {"node", node}, {"score", score}})
+      xml::set_attribute(location, name, value);
+  };
+  SECTION("an existing address moves there") {
+    request.everywhere = GENERATE(false, true);
+    add_and_expect("n2");
+    CHECK(!cluster.said(msg::local_data::warning).empty());
+    CHECK(!cluster.said(msg::service_placement::address_moves).empty());
+  }
+  SECTION("a new address starts there") {
+    cluster.reports = {{"n1", running}, {"n2", stopped}};
+    request.vip = "192.0.2.21";
+    add_and_expect("n1");
+  }
+  SECTION("of several copies, the local one stays, also if the data is accepted") {
+    running.data_paths.clear();
+    cluster.reports = {{"n1", running}, {"n2", running}};
+    const std::string local = GENERATE("n1", "n2");
+    cluster.environment.local_node = local;
+    cluster.environment.confirm = []() -> Status { return fail(verbatim("no question is needed")); };
+    add_and_expect(local);
+    CHECK(cluster.said(msg::service_placement::copies_stop).argument("nodes") == verbatim(local == "n1" ? "n2" : "n1"));
+  }
+  SECTION("the copy on a node that does not search for data counts too") {
+    cluster.reports["n2"].data_units.reset();
+    add_and_expect("n2");
+  }
+  SECTION("a copy without data does not move the address") {
+    cluster.reports = {{"n2", {.states = running.states, .data_units = Names()}}};
+    add_and_expect("n1");
+    CHECK(cluster.said(msg::service_placement::copies_stop).empty());
+  }
+  SECTION("a ban is named before the change") {
+    locate_address("n2", "-INFINITY");
+    expect_obstacle(msg::service_placement::not_allowed);
+  }
+  SECTION("a preference is named before the change") {
+    locate_address("n1", "100");
+    expect_obstacle(msg::service_placement::prefers_other);
+  }
+  SECTION("another service on the address does not move") {
+    cluster.change({.unit = "web", .vip = "192.0.2.20"});
+    expect_obstacle(msg::service_placement::moves_others);
+    CHECK(cluster.stops.empty());
+  }
+  SECTION("an existing service does not move for a new unit") {
+    cluster.change({.unit = "web", .vip = "192.0.2.20"});
+    cluster.reports["n2"].data_units = Names{"web-db"};
+    cluster.change({.service = "web", .add_units = {"db"}});
+    CHECK(cluster.node_of("web") == "n1");
+    CHECK(!cluster.said(msg::service_placement::exists_elsewhere).empty());
+  }
+  SECTION("a declined question changes nothing") {
+    const auto before = cluster.text();
+    cluster.environment.confirm = []() -> Status { return fail(msg::service_placement::declined()); };
+    CHECK(cluster.run(request).error.reason.is(msg::service_placement::declined));
+    CHECK((cluster.copies.empty() && cluster.text() == before));
+  }
+  SECTION("a failed start removes the constraint") {
+    const auto before = cluster.text();
+    cluster.on_wait = [](int commits) { return commits == 1 ? Outcome{Outcome::Kind::interrupted} : Outcome(); };
+    CHECK(cluster.run(request).error.reason.is(msg::service::reverted));
+    CHECK(cluster.text() == before);
+  }
+  SECTION("an update completes an addition that was killed") {
+    cluster.on_wait = [](int) { return Outcome{.read_error = Error(verbatim("killed"))}; };
+    CHECK(cluster.run(request).kind == Step::Kind::failed);
+    CHECK(find_service(cluster.document, "db").value().is_changing);
+    cluster.on_wait = [](int) { return Outcome(); };
+    request = {.service = "db"};
+    cluster.change(request);
+    CHECK((cluster.node_of("db") == "n2" && cluster.text().find(temporary_set_suffix) == std::string::npos));
+  }
 }
 
 TEST_CASE("A blocked port of a service is an error if it is checked, or if no other port is open") {
