@@ -2,6 +2,7 @@
 #include "cli/diagnosis/trial/plan/findings.hpp"
 #include "resmgr/doctor/configuration_test.hpp"
 #include "resmgr/doctor/containers.hpp"
+#include "resmgr/doctor/data_search.hpp"
 #include "resmgr/doctor/firewall_rules.hpp"
 #include "resmgr/doctor/local_mounts.hpp"
 #include "resmgr/doctor/packages.hpp"
@@ -32,6 +33,16 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   (void)closed_by_ufw(text, {"10.0.0.1", "eth0", "tcp"});
   (void)find_packages(host, {"/a"}, {"/a"});
   (void)find_local_mounts({relevo::parse_mount_table(text), text, {"/a"}, host.has_address});
+  DataHost data_host{host, {}, {}, {}, {}, {}};
+  data_host.examine = [&](const std::string& path) {
+    using enum PathStatus::Kind;
+    return PathStatus{path.ends_with('1') ? link : path.ends_with('d') ? directory : file, {}, text.substr(0, 64)};
+  };
+  data_host.list = [](const std::string& directory, std::size_t) {
+    return std::vector<std::string>{directory.starts_with("/proc") ? "1" : "a.conf"};
+  };
+  (void)search_data(data_host, {"a", "a", "a.service", {"a.service"}, {text}}, "n1", {});
+  (void)relevo::takeover::local_files_options(relevo::takeover::displayed_paths({text}));
   (void)relevo::cli::trial::queried_name(text);
   return 0;
 }
