@@ -13,6 +13,7 @@ endforeach()
 foreach(scenario IN ITEMS nginx refusals failover haproxy disk update units firewall)
   relevo_system_test(services.command.${scenario} service_command.py ${scenario})
 endforeach()
+relevo_system_test(services.command.beside_data start_beside_data.py)
 relevo_system_test(services.lifecycle service_lifecycle.py)
 
 set(run_page ${CMAKE_SOURCE_DIR}/tests/docs/run_tutorial.py)
