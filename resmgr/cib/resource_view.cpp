@@ -17,7 +17,10 @@ ResourceView::ResourceView(const pugi::xml_node& element) : element_(element) {
 bool ResourceView::is_fence_device() const { return model::is_fence_class(agent_class()); }
 
 std::string ResourceView::own_value(const char* set_name, std::string_view name) const {
-  return std::string(rules::AttributeReader(element_).preferred_value({element_, template_}, set_name, name));
+  rules::AttributeReader reader(element_);
+  return std::string(std::string_view(set_name) == "meta_attributes"
+                         ? reader.unconditional_value({element_, template_}, set_name, name).value_or("")
+                         : reader.preferred_value({element_, template_}, set_name, name));
 }
 
 std::string ResourceView::meta(std::string_view name) const {

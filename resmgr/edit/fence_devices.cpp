@@ -14,6 +14,7 @@
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/fence_parameters.hpp"
+#include "resmgr/rules/attribute_reader.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -36,9 +37,22 @@ Status check_device_option(const model::ClusterOption& option, const std::string
   return model::check_value(option, value);
 }
 
+/// An edit has no time at which to evaluate rules, so only the sets without a rule count.
+bool is_disabled_without_rule(const pugi::xml_node& primitive) {
+  rules::AttributeReader reader(primitive);
+  std::optional<std::string_view> role;
+  auto owner = primitive;
+  for (; !role && owner.attribute("id"); owner = owner.parent())
+    role = reader.unconditional_value({owner, cib::ResourceView(owner).template_element()}, "meta_attributes",
+                                      "target-role");
+  if (!role)
+    role = reader.unconditional_value({owner.parent().child("rsc_defaults")}, "meta_attributes", "target-role");
+  return equals_ignoring_case(role.value_or(""), "Stopped");
+}
+
 bool has_enabled_fence_device(const cib::Document& document) {
   return std::ranges::any_of(primitives_in(document.section("resources")), [](const auto& primitive) {
-    return model::is_fence_class(agent_of(primitive).standard) && !cib::ResourceView(primitive).is_disabled();
+    return model::is_fence_class(agent_of(primitive).standard) && !is_disabled_without_rule(primitive);
   });
 }
 

@@ -7,11 +7,12 @@
 #include <map>
 
 #include "common/base/text.hpp"
+#include "common/io/local_time.hpp"
 #include "common/message/codes/status.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/ocf.hpp"
+#include "resmgr/scheduler/input/evaluated.hpp"
 
 namespace relevo::status {
 namespace {
@@ -98,23 +99,25 @@ UserMessage failure_of(const ClusterView& cluster, const ResourceLine& line) {
 }
 
 /// Returns the resource's `ip` parameter with its netmask, or else the agent type.
-std::string address_or_agent(const ResourceLine& resource, const pugi::xml_node& element) {
-  const cib::ResourceView view(element);
-  const auto ip = view.parameter("ip"), prefix = view.parameter("cidr_netmask");
+std::string address_or_agent(const cib::Document& document, const ResourceLine& resource, const pugi::xml_node& element,
+                             LocalTime now) {
+  const auto node = resource.nodes.empty() ? std::string() : resource.nodes.front();
+  const auto ip = scheduler::parameter_on(document, element, "ip", node, now);
+  const auto prefix = ip.empty() ? ip : scheduler::parameter_on(document, element, "cidr_netmask", node, now);
   if (!ip.empty()) return prefix.empty() ? ip : fmt::format("{}/{}", ip, prefix);
   const auto last = resource.agent.rfind(':');
   return last == std::string::npos ? resource.agent : resource.agent.substr(last + 1);
 }
 
-ResourceRow resource_row(const ClusterView& cluster, const ResourceLine& resource, const PrimitiveData& primitive,
-                         const std::string& domain) {
+ResourceRow resource_row(const ClusterView& cluster, const cib::Document& document, const ResourceLine& resource,
+                         const PrimitiveData& primitive, const std::string& domain) {
   ResourceRow row;
   row.id = resource.id;
   row.node = strip_domain(join(resource.nodes, " "), domain);
   row.state = resource.role_or_pending();
   row.row_style = resource.nodes.empty() ? RowStyle::warning : RowStyle::good;
   row.since = since(primitive, resource);
-  row.detail = verbatim(address_or_agent(resource, primitive.element));
+  row.detail = verbatim(address_or_agent(document, resource, primitive.element, io::local_time(cluster.now)));
   if (resource.disabled && resource.nodes.empty()) row.state = "disabled";
   if (!resource.pending.empty()) row.row_style = RowStyle::warning;
   if (!resource.managed) row.detail = msg::status::unmanaged(row.detail), row.row_style = RowStyle::warning;
@@ -167,7 +170,7 @@ Dashboard make_dashboard(const ClusterView& cluster, const cib::Document& docume
   auto primitives = index_primitives(cluster, document);
   for (const auto& resource : cluster.resources)
     dashboard.resources.push_back(
-        resource_row(cluster, resource, primitives[model::primitive_id_string(resource.id)], domain));
+        resource_row(cluster, document, resource, primitives[model::primitive_id_string(resource.id)], domain));
   const auto by_severity = [](const auto& a, const auto& b) {
     const auto rank = [](RowStyle row_style) {
       return row_style == RowStyle::bad ? 0 : row_style == RowStyle::warning ? 1 : 2;

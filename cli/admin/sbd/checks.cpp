@@ -6,13 +6,14 @@
 
 #include "cli/session/fencing_layout.hpp"
 #include "common/base/text.hpp"
+#include "common/io/local_time.hpp"
 #include "common/message/codes/sbd_command.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
-#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/model/agent_class.hpp"
+#include "resmgr/scheduler/input/evaluated.hpp"
 
 namespace relevo::cli::sbd_admin {
 namespace {
@@ -102,6 +103,7 @@ Messages warnings_about(const config::ClusterConfig& config, const cib::Document
 
 FenceDevices fence_devices(const cib::Document& cib) {
   FenceDevices devices;
+  const auto now = io::local_now();
   const auto resources = cib.section("resources");
   for (const auto& primitive : edit::primitives_in(resources)) {
     const auto agent = edit::agent_of(primitive);
@@ -111,7 +113,7 @@ FenceDevices fence_devices(const cib::Document& cib) {
       devices.disk.push_back(id);
     else if (agent.type == "fence_watchdog")
       devices.watchdog.push_back(id);
-    else if (!cib::ResourceView(primitive).is_disabled() && agent.type != "fence_kdump" &&
+    else if (!scheduler::EvaluatedResource(primitive, now).is_disabled() && agent.type != "fence_kdump" &&
              !agent.type.starts_with("fence_heuristics"))
       devices.other.push_back(id);
   }

@@ -1,4 +1,4 @@
 relevo_library(cli_admin_witness SHELL DEPS relevo_cli_hostd_client relevo_cli_hostd_protocol relevo_cli_session
   relevo_cli_supervisor relevo_cli_support relevo_common_base relevo_common_config relevo_common_config_edit
   relevo_common_io relevo_common_witness relevo_common_witness_client relevo_resmgr_cib relevo_resmgr_client
-  relevo_resmgr_edit nlohmann_json::nlohmann_json)
+  relevo_resmgr_edit relevo_resmgr_scheduler nlohmann_json::nlohmann_json)

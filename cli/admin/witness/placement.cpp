@@ -9,11 +9,13 @@
 #include "cli/support/process.hpp"
 #include "common/base/mount_table.hpp"
 #include "common/base/text.hpp"
+#include "common/config/witness_stores.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/witness_command.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
+#include "resmgr/scheduler/input/evaluated.hpp"
 
 namespace relevo::cli::witness_admin {
 namespace {
@@ -44,15 +46,18 @@ Status check_address(std::string address, const hostd::ByHost<hostd::HostResult<
 /// A resource that is stopped now would later mount its file system over the directory.
 Status check_not_mounted_by_resource(const std::string& path, const cib::Document& document) {
   for (const auto& primitive : edit::primitives_in(document.section("resources"))) {
-    const cib::ResourceView resource(primitive);
-    const auto type = resource.type();
-    auto directory = type == "Filesystem" ? resource.parameter("directory") : "";
+    const auto type = cib::ResourceView(primitive).type();
+    std::vector<std::string> directories;
+    if (type == "Filesystem") directories = scheduler::possible_parameters(primitive, "directory");
     if (type.ends_with(".mount"))
-      directory = trim(run_tool("systemd-escape", {"--unescape", "--path", "--", std::string(type, 0, type.size() - 6)})
-                           .value_or(""));
-    directory.erase(directory.find_last_not_of('/') + 1);
-    if (!directory.empty() && is_at_or_below(path, directory))
-      return fail(msg::witness_command::depends_on_resource(directory, xml::attribute_or(primitive, "id")));
+      directories.emplace_back(
+          trim(run_tool("systemd-escape", {"--unescape", "--path", "--", std::string(type, 0, type.size() - 6)})
+                   .value_or("")));
+    for (auto& directory : directories) {
+      directory.erase(directory.find_last_not_of('/') + 1);
+      if (!directory.empty() && is_at_or_below(path, directory))
+        return fail(msg::witness_command::depends_on_resource(directory, xml::attribute_or(primitive, "id")));
+    }
   }
   return {};
 }
@@ -81,7 +86,8 @@ NodeAnswer describe_mount(const std::string& path, std::string_view mount_table,
 }
 
 NodeAnswer find_server(const NodeRequest& store) {
-  if (store.type != "directory") return {.server = host_of_url(store.location)};
+  if (const auto* type = config::find_store_type(store.type); type == nullptr || type->has_url)
+    return {.server = host_of_url(store.location)};
   std::error_code error;
   // Opening the directory triggers an automount.
   const std::filesystem::directory_iterator opened(store.location, error);

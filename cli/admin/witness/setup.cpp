@@ -13,12 +13,15 @@
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/config/edit/quorum_device.hpp"
+#include "common/config/witness_stores.hpp"
+#include "common/io/local_time.hpp"
 #include "common/message/codes/sbd_command.hpp"
 #include "common/message/codes/watchdog.hpp"
 #include "common/message/codes/witness_command.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/scheduler/input/evaluated.hpp"
 
 namespace relevo::cli::witness_admin {
 namespace {
@@ -49,7 +52,9 @@ Result<RunningCluster> read_running_cluster(const io::Root& root) {
 
 NodeRequest request_for(const Candidate& candidate) {
   const auto& config = candidate.config;
-  return {"", config.type, config.location, config.region, candidate.credentials, candidate.ca};
+  return {
+      "",          std::string(config::store_type(config).name), config.location, config.region, candidate.credentials,
+      candidate.ca};
 }
 
 Status reload(const io::Root& root, const session::ConfigFile& file, const std::string& text) {
@@ -89,8 +94,8 @@ Status activate(const RunningCluster& cluster, const std::string& text) {
 void warn_if_quorum_is_ignored(const cib::Document& document) {
   if (cib::text_option(document, "no-quorum-policy") == "ignore") print_warning(msg::witness_command::quorum_ignored());
   for (const auto& primitive : edit::primitives_in(document.section("resources")))
-    if (const cib::ResourceView resource(primitive);
-        resource.meta("requires") == "nothing" && !resource.is_fence_device())
+    if (scheduler::EvaluatedResource(primitive, io::local_now()).meta("requires") == "nothing" &&
+        !cib::ResourceView(primitive).is_fence_device())
       print_warning(msg::witness_command::resource_ignores_quorum(xml::attribute_or(primitive, "id")));
 }
 
@@ -159,7 +164,7 @@ Status remove_witness(const io::Root& root) {
   if (auto done = text ? reload(root, cluster->file, *text) : pass(text.error()); !done)
     return done.error().reason.is(msg::watchdog::two_node_needs_disk) ? fail(msg::witness_command::needed_by_watchdog())
                                                                       : done;
-  if (configured->type != "directory")
+  if (config::store_type(*configured).credentials != config::CredentialFormat::none)
     delete_files(root, {cluster->config.nodes[0].name, cluster->config.nodes[1].name});
   say("The witness was removed, and two_node is set. Its records remain in {}.", configured->location);
   warn_if_log_stays_open(*state);

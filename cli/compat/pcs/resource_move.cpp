@@ -15,11 +15,11 @@
 #include "common/message/codes/pcs.hpp"
 #include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
 #include "resmgr/edit/resource_settings.hpp"
 #include "resmgr/procedure/move.hpp"
+#include "resmgr/scheduler/input/evaluated.hpp"
 
 namespace relevo::cli::pcs {
 namespace {
@@ -36,7 +36,7 @@ std::optional<std::chrono::milliseconds> parse_lifetime(const std::string& text)
 }
 
 bool can_be_promoted(const pugi::xml_node& resource) {
-  return std::string_view(resource.name()) == "bundle" || cib::ResourceView(resource).is_promotable();
+  return std::string_view(resource.name()) == "bundle" || scheduler::EvaluatedResource(resource, io::local_now()).is_promotable_clone();
 }
 
 /// RESOURCE [NODE] [lifetime=DURATION]

@@ -4,13 +4,14 @@
 #include <nlohmann/json.hpp>
 
 #include "common/base/text.hpp"
+#include "common/io/local_time.hpp"
 #include "common/message/codes/clone_request.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/constraint_checks.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/resource_settings.hpp"
 #include "resmgr/model/instance_name.hpp"
+#include "resmgr/scheduler/input/evaluated.hpp"
 
 namespace relevo::cli::hostd::api {
 
@@ -29,7 +30,8 @@ std::string enclosing_clone_id(const cib::Document& document, const std::string&
 
 bool is_promotable_clone(const cib::Document& document, const std::string& id) {
   // A clone is always a top-level resource.
-  return cib::ResourceView(document.section("resources").find_child_by_attribute("id", id.c_str())).is_promotable();
+  const auto clone = document.section("resources").find_child_by_attribute("id", id.c_str());
+  return scheduler::EvaluatedResource(clone, io::local_now()).is_promotable_clone();
 }
 
 Result<std::vector<UserMessage>> resolve_clone_names(const cib::Document& document, ChangeRequest& request) {

@@ -1,8 +1,9 @@
 // Tests that the commands see the same values in attribute sets as the scheduler.
 #include <catch2/catch.hpp>
 
+#include "common/message/codes/resource_edit.hpp"
 #include "common/xml/tree.hpp"
-#include "resmgr/cib/resource_view.hpp"
+#include "resmgr/edit/fence_devices.hpp"
 #include "resmgr/edit/properties.hpp"
 #include "resmgr/edit/resource_settings.hpp"
 
@@ -16,11 +17,14 @@ cib::Document cib_with_competing_sets() {
       </crm_config><nodes/><resources>
       <template id="t" class="stonith" type="fence_ipmilan">
         <meta_attributes id="tm"><nvpair id="tr" name="target-role" value="Stopped"/></meta_attributes></template>
+      <primitive id="enabled" class="stonith" type="fence_ipmilan"/>
       <primitive id="inherits" template="t"/>
       <primitive id="scored" class="stonith" type="fence_ipmilan">
         <meta_attributes id="a"><nvpair id="ar" name="target-role" value="Started"/></meta_attributes>
         <meta_attributes id="b" score="1"><nvpair id="br" name="target-role" value="Stopped"/></meta_attributes>
-      </primitive></resources><constraints/></configuration><status/></cib>)");
+      </primitive></resources><constraints/>
+      <rsc_defaults><meta_attributes id="d"><rule id="r" score="0"><rsc_expression id="re" type="Dummy"/></rule>
+        <nvpair id="dr" name="target-role" value="Stopped"/></meta_attributes></rsc_defaults></configuration><status/></cib>)");
   REQUIRE(document);
   return std::move(*document);
 }
@@ -31,10 +35,13 @@ TEST_CASE("The list of cluster properties has the value of the set with the high
   CHECK(properties(cib_with_competing_sets()).at("stonith-enabled") == "true");
 }
 
-TEST_CASE("A fence device is disabled by a set with a higher score, or by its template") {
-  const auto document = cib_with_competing_sets();
-  for (const auto* id : {"scored", "inherits"})
-    CHECK(cib::ResourceView(xml::find(document.configuration(), "primitive", id)).is_disabled());
+TEST_CASE("A fence device is disabled by a set with a higher score or by its template, and not by a false rule") {
+  const auto before = cib_with_competing_sets();
+  const auto after = before.clone();
+  REQUIRE(after.section("resources").remove_child(xml::find(after.configuration(), "primitive", "enabled")));
+  EditResult change;
+  warn_if_no_fence_device_remains(before, after, change);
+  CHECK(change.warnings == std::vector{msg::resource_edit::last_fence_device()});
 }
 
 }  // namespace relevo::edit
