@@ -268,6 +268,13 @@ EditResult remove_stale_devices(const edit::EditContext& context) {
   auto result = only_operations(draft.operations());
   result.add(std::move(removal.operations));
   result.errors = std::move(removal.errors);
+  // The setup has written only the device and its location. All other references to it are the administrator's.
+  const auto is_own = [&](const UserMessage& line) {
+    return line.is(msg::edit::deleting_resource) || std::ranges::any_of(ids, [&](const auto& id) {
+             return line == msg::edit::removing_constraint(location_id(id));
+           });
+  };
+  std::ranges::remove_copy_if(removal.info, std::back_inserter(result.warnings), is_own);
   return result;
 }
 
