@@ -38,6 +38,9 @@ struct Step {
   std::function<Status()> perform{};
   Error error{};
   std::vector<UserMessage> info{}, warnings{};  ///< for the user, before the step is performed
+  /// Set in the last step of a preview whose change needs several commits. Each applies to the result of the one
+  /// before.
+  std::vector<std::vector<cib::Operation>> previewed_commits{};
 
   /// Returns the last step of a run with this result.
   [[nodiscard]] static Step ending(const Status& result) {

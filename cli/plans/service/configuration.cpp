@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "cli/plans/service/ownership.hpp"
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/service.hpp"
@@ -16,26 +17,18 @@
 #include "resmgr/model/service_attribute.hpp"
 #include "resmgr/model/service_units.hpp"
 #include "resmgr/model/unit_name.hpp"
+#include "resmgr/scheduler/input/evaluated.hpp"
 
 namespace relevo::cli::service {
 namespace {
 
 using edit::vip::id_of;
 
-/// Adds the addresses that are in the service's group, or that a colocation ties to the group or the clone.
 void read_addresses(const cib::Document& document, Service& service) {
-  auto candidates = edit::primitives_in(resource_element(document, service.group_id));
-  for (const auto& colocation : document.section("constraints").children("rsc_colocation")) {
-    const auto dependent = xml::attribute_or(colocation, "rsc"), primary = xml::attribute_or(colocation, "with-rsc");
-    const auto other = primary == service.clone_id ? dependent : dependent == service.group_id ? primary : "";
-    if (!xml::attribute_or(colocation, "score").starts_with('-'))
-      candidates.push_back(xml::find(document.section("resources"), "primitive", other));
-  }
-  for (const auto& primitive : candidates) {
-    const auto found = edit::virtual_addresses_in(primitive);
-    if (found.empty() || is_listed(service.address_ids, id_of(primitive))) continue;
-    service.address_ids.push_back(id_of(primitive));
-    service.definition.addresses.push_back(found[0].ip ? ip_text(*found[0].ip) : found[0].text);
+  for (const auto& id : service.address_ids) {
+    // The values with a rule come first.
+    const auto address = edit::virtual_addresses_in(resource_element(document, id)).back();
+    service.definition.addresses.push_back(address.ip ? ip_text(*address.ip) : address.text);
   }
   if (service.address_ids.empty()) return;
   service.address_id = service.address_ids.front();
@@ -62,12 +55,15 @@ ServiceUnit read_unit(const pugi::xml_node& primitive) {
 void add_part(Service& service, const pugi::xml_node& primitive) {
   auto& definition = service.definition;
   const auto id = id_of(primitive);
-  const auto value = [&](const char* name) { return cib::ResourceView(primitive).parameter(name); };
+  const auto value = [&](const char* name) { return written_parameter(primitive, name); };
   const auto agent = edit::agent_of(primitive);
   service.primitives.push_back(id);
   if (agent.standard == "systemd") {
     service.units.push_back(read_unit(primitive));
     definition.units.push_back(service.units.back().name);
+    for (const auto& entry : split(cib::ResourceView(primitive).own_meta(local_files_meta), ','))
+      if (const std::string pattern(trim(entry)); !pattern.empty() && !is_listed(definition.local_files, pattern))
+        definition.local_files.push_back(pattern);
   } else if (agent.type == "healthcheck" && agent.standard == "ocf") {
     service.check_ids.push_back(id);
     definition.checks.push_back(health::check_from_parameters(value).value_or(HealthCheck()));
@@ -91,15 +87,15 @@ Service read_service(const cib::Document& document, const pugi::xml_node& unit) 
     if (owner_of(group) == definition.name) service.group_id = id_of(group);
   for (const auto& primitive : edit::primitives_in(document.section("resources")))
     if (owner_of(primitive) == definition.name) add_part(service, primitive);
-  read_addresses(document, service);
   const auto& first = service.units.front();
   service.unit_id = first.id;
   definition.unit = first.name;
   if (!first.has_derived_start) definition.start_timeout = first.start_timeout;
   if (!first.has_derived_stop) definition.stop_timeout = first.stop_timeout;
-  service.is_changing = std::ranges::any_of(service.parts(), [&](const auto& id) {
-    return !xml::child(resource_element(document, id), "meta_attributes", id + temporary_set_suffix).empty();
-  });
+  read_ownership(document, service);
+  read_addresses(document, service);
+  service.is_changing = std::ranges::any_of(
+      service.parts(), [&](const auto& id) { return has_temporary_set(resource_element(document, id)); });
   return service;
 }
 
@@ -128,8 +124,23 @@ pugi::xml_node resource_element(const cib::Document& document, const std::string
   return id.empty() ? pugi::xml_node() : edit::find_resource(document, id).value_or(pugi::xml_node());
 }
 
+std::string top_level_id(const cib::Document& document, const std::string& id) {
+  auto top = resource_element(document, id);
+  while (const auto parent = edit::parent_resource(top)) top = parent;
+  return id_of(top);
+}
+
 pugi::xml_node operation_element(const pugi::xml_node& primitive, const char* action) {
   return primitive.child("operations").find_child_by_attribute("op", "name", action);
+}
+
+std::string written_parameter(const pugi::xml_node& primitive, std::string_view name) {
+  const auto values = scheduler::possible_parameters(primitive, name);
+  return values.empty() ? std::string() : values.back();
+}
+
+bool has_temporary_set(const pugi::xml_node& resource) {
+  return !xml::child(resource, "meta_attributes", id_of(resource) + temporary_set_suffix).empty();
 }
 
 std::string owner_of(const pugi::xml_node& resource) {

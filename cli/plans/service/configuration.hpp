@@ -16,6 +16,11 @@ namespace relevo::cli::service {
 inline constexpr const char* derived_timeouts_attribute = "relevo-derived-timeouts";
 /// The suffix of the ID of a set of meta attributes that exists only during an update.
 inline constexpr const char* temporary_set_suffix = "-during-update";
+/// The stickiness of a new group. It prevents a failback, but stays below the difference of 100 between the nodes of
+/// `relevo vip prefer`.
+inline constexpr const char* group_stickiness = "10";
+/// The meta attribute of a unit's resource that has Definition::local_files, separated by commas.
+inline constexpr const char* local_files_meta = "relevo-local-files";
 
 /// The resource of one unit that the user has named.
 struct ServiceUnit {
@@ -36,6 +41,10 @@ struct Service {
   /// The primitives that `relevo service` has created. It includes an address unless that existed before.
   std::vector<std::string> primitives;
   bool is_changing = false;  ///< an update is in progress, or was interrupted
+  /// The constraints that `relevo service` has created. ownership.hpp describes how they are recognized.
+  std::vector<std::string> constraint_ids;
+  bool owns_group = true;    ///< false if the group existed before the service
+  bool is_recorded = false;  ///< false for a service of release 0.3.0 or 0.4.0, until it is changed
 
   /// Returns the primitives that must run on the active node, in the order of their start.
   [[nodiscard]] Names parts() const;
@@ -54,8 +63,14 @@ Result<Service> service_of(const cib::Document& document, const Request& request
 
 /// Returns the resource with this ID, or an empty node.
 [[nodiscard]] pugi::xml_node resource_element(const cib::Document& document, const std::string& id);
+/// Returns the outermost group or clone around the resource, or the resource itself.
+[[nodiscard]] std::string top_level_id(const cib::Document& document, const std::string& id);
 /// Returns the first operation of a primitive for this action, or an empty node.
 [[nodiscard]] pugi::xml_node operation_element(const pugi::xml_node& primitive, const char* action);
+/// Returns the value of a parameter that applies while none of the administrator's rules overrides it.
+[[nodiscard]] std::string written_parameter(const pugi::xml_node& primitive, std::string_view name);
+/// Returns whether an update is stopping or starting the resource.
+[[nodiscard]] bool has_temporary_set(const pugi::xml_node& resource);
 /// Returns the name of the service that has created the resource, or an empty string.
 [[nodiscard]] std::string owner_of(const pugi::xml_node& resource);
 

@@ -8,7 +8,6 @@
 #include "cli/plans/service/writer.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_update.hpp"
-#include "common/message/codes/vip_command.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/elements.hpp"
@@ -17,6 +16,7 @@
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/service_attribute.hpp"
 #include "resmgr/model/service_units.hpp"
+#include "resmgr/scheduler/input/evaluated.hpp"
 #include "resmgr/unit_guard/guard.hpp"
 
 namespace relevo::cli::service {
@@ -55,7 +55,8 @@ void check_conflicts(const cib::Document& document, const Service& current, cons
     if (agent.type != "Filesystem" || !wanted.file_system) continue;
     for (const auto& [name, path] :
          edit::Pairs{{"device", wanted.file_system->device}, {"directory", wanted.file_system->directory}})
-      if (const auto used = cib::ResourceView(primitive).parameter(name); used == path || used == path + "/")
+      if (const auto used = scheduler::possible_parameters(primitive, name);
+          is_listed(used, path) || is_listed(used, path + "/"))
         result.add_error(msg::service::storage_in_use(id, path), name);
   }
 }
@@ -82,7 +83,7 @@ void check_existing_address(const pugi::xml_node& address, const edit::vip::Addr
   for (auto parent = edit::parent_resource(address); parent; parent = edit::parent_resource(parent))
     if (std::string_view(parent.name()) != "group")
       result.add_error(msg::service::address_is_cloned(wanted.text, edit::vip::id_of(parent)), "vip");
-  if (!wanted.prefix.empty() && cib::ResourceView(address).parameter("cidr_netmask") != wanted.prefix)
+  if (!wanted.prefix.empty() && !is_listed(scheduler::possible_parameters(address, "cidr_netmask"), wanted.prefix))
     result.add_error(msg::service::prefix_differs(wanted.text, wanted.prefix), "vip");
 }
 
@@ -116,14 +117,7 @@ Names services_with_split_addresses(const cib::Document& document) {
 void create_address(edit::Draft& draft, const edit::NewResource& wanted, bool force,
                     const edit::MetadataLoader& load_metadata, const edit::AddressProbe& probe,
                     edit::EditResult& result) {
-  // The usual error would recommend the parameter `nic` and --force, neither of which helps here.
-  const auto probe_network = [&](const edit::AddressRequest& address) {
-    auto found = probe ? probe(address) : edit::AddressProbeResult();
-    if (!std::exchange(found.interface_error, {}).empty())
-      result.add_error(msg::vip_command::address_outside_subnets(ip_text(address.ip)), "vip");
-    return found;
-  };
-  auto creation = edit::create({draft.document(), force, true}, wanted, load_metadata, probe_network);
+  auto creation = edit::create({draft.document(), force, true}, wanted, load_metadata, probe);
   std::ranges::move(creation.warnings, std::back_inserter(result.warnings));
   for (auto& error : creation.errors) result.add_error(std::move(error), "vip");
   if (!result.errors.empty()) return;
@@ -136,7 +130,7 @@ void create_address(edit::Draft& draft, const edit::NewResource& wanted, bool fo
 
 edit::EditResult add_service(const cib::Document& document, const Request& request,
                              const edit::MetadataLoader& load_metadata, const edit::AddressProbe& probe,
-                             const UnitSets& sets) {
+                             const UnitSets& sets, LocalTime now) {
   edit::EditResult result;
   const auto current = service_of(document, request);
   if (!current) {
@@ -149,22 +143,29 @@ edit::EditResult add_service(const cib::Document& document, const Request& reque
   edit::Draft draft(document);
   for (const auto& typed : typed_addresses(request)) {
     const auto argument = *edit::vip::parse_address_argument(typed);
-    if (const auto address = find_address(draft.document(), ip_text(argument.ip))) {
-      check_existing_address(address, argument, result);
+    if (const auto existing = find_address(draft.document(), ip_text(argument.ip))) {
+      check_existing_address(existing, argument, result);
       continue;
     }
-    auto resource = edit::vip::new_address(argument, edit::vip::QuorumNeed::from_three_nodes);
     // The units stop with any of their addresses, so a new one must not need quorum if the others do not.
-    if (cib::ResourceView(resource_element(document, current->unit_id)).own_meta("requires") == "nothing")
-      resource = edit::vip::new_address(argument, edit::vip::QuorumNeed::never);
-    resource.meta.emplace_back(model::service_attribute, wanted.name);
-    create_address(draft, resource, request.force, load_metadata, probe, result);
+    const bool is_exempt =
+        cib::ResourceView(resource_element(document, current->unit_id)).own_meta("requires") == "nothing";
+    auto address = edit::vip::new_address(
+        {argument, is_exempt ? edit::vip::QuorumNeed::never : edit::vip::QuorumNeed::from_three_nodes},
+        edit::vip::HostFacts(probe ? probe({argument.ip, "", std::nullopt}) : edit::AddressProbeResult()),
+        edit::vip::Refusal::in_cloud_or_outside_subnets);
+    if (!address) {
+      result.add_error(address.error().reason, "vip");
+      continue;
+    }
+    address->resource.meta.emplace_back(model::service_attribute, wanted.name);
+    create_address(draft, address->resource, request.force, load_metadata, probe, result);
   }
   if (!result.errors.empty()) return result;
   Names address_ids;
   for (const auto& address : wanted.addresses)
     address_ids.push_back(edit::vip::id_of(find_address(draft.document(), address)));
-  write_service(draft, {document, *current, request, wanted, address_ids, sets}, result);
+  write_service(draft, {document, *current, request, wanted, address_ids, sets, now}, result);
   check_wrappers(draft.document(), wanted, result);
   for (const auto& name : services_with_split_addresses(draft.document()))
     if (!is_listed(services_with_split_addresses(document), name))

@@ -11,6 +11,7 @@
 
 #include "cli/plans/service/request.hpp"
 #include "cli/plans/service/unit_set.hpp"
+#include "common/base/local_time.hpp"
 #include "resmgr/edit/addresses.hpp"
 #include "resmgr/edit/agent.hpp"
 
@@ -18,9 +19,10 @@ namespace relevo::cli::service {
 
 /// Validates the request against the configuration, and returns the operations that add the service or change what
 /// differs. `probe` checks an address that must be created. A unit without an entry in `sets` keeps its members and
-/// timeouts.
+/// timeouts. Rules are evaluated at `now`. The messages name what happens to the administrator's own configuration.
 [[nodiscard]] edit::EditResult add_service(const cib::Document& document, const Request& request,
                                            const edit::MetadataLoader& load_metadata,
-                                           const edit::AddressProbe& probe = {}, const UnitSets& sets = {});
+                                           const edit::AddressProbe& probe = {}, const UnitSets& sets = {},
+                                           LocalTime now = {{}, {}});
 
 }  // namespace relevo::cli::service

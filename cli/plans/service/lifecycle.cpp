@@ -21,15 +21,10 @@
 #include "resmgr/procedure/failed_action.hpp"
 #include "resmgr/procedure/restart.hpp"
 #include "resmgr/procedure/sequence.hpp"
+#include "resmgr/scheduler/input/evaluated.hpp"
 
 namespace relevo::cli::service {
 namespace {
-
-std::string top_level_id(const cib::Document& document, const std::string& id) {
-  auto top = resource_element(document, id);
-  while (const auto parent = edit::parent_resource(top)) top = parent;
-  return edit::vip::id_of(top);
-}
 
 /// Returns how long the primitive may take to stop and to start.
 Duration stop_and_start_time(const pugi::xml_node& primitive) {
@@ -44,6 +39,7 @@ Duration stop_and_start_time(const pugi::xml_node& primitive) {
 
 /// An edit that stops or starts some primitives.
 struct RoleEdit {
+  LocalTime now;  ///< for the rules that decide whether a resource is disabled
   Names primitives;
   bool stops = false;
   /// The addresses of this service keep running without its clone, until an edit starts the clone again.
@@ -73,10 +69,10 @@ struct RoleEdit {
   }
 
   /// `relevo resource disable` may have stopped the group or the clone, and the default role can be Stopped too.
-  static void enable(const edit::Draft& draft, pugi::xml_node resource) {
+  void enable(const edit::Draft& draft, pugi::xml_node resource) const {
     if (const auto parent = edit::parent_resource(resource)) enable(draft, parent);
     for (const auto* role : {"", "Started"})
-      if (cib::ResourceView(resource).is_disabled()) set_role(draft, resource, role);
+      if (scheduler::EvaluatedResource(resource, now).is_disabled()) set_role(draft, resource, role);
   }
 };
 
@@ -88,7 +84,8 @@ class Lifecycle final : public procedure::StepMachine {
   Step next(const cib::Document& document, const forecast::Conditions& conditions, const Outcome& outcome) override {
     if (!std::exchange(has_begun_, true)) {
       if (const auto planned = plan({document, conditions.now}, conditions); !planned) return Step::ending(planned);
-      if (mode_ == Mode::preview) return {.edit = {previewed_}, .info = info_, .warnings = warnings_};
+      if (mode_ == Mode::preview)
+        return {.edit = {previewed_}, .info = info_, .warnings = warnings_, .previewed_commits = restart_commits_};
     }
     // After the limit, only unrelated resources can keep the cluster busy. The state of the service then decides, so
     // that no temporary constraint remains.
@@ -150,8 +147,8 @@ class Lifecycle final : public procedure::StepMachine {
     const auto& document = state.document();
     if (request_.action == Action::start || request_.action == Action::stop) {
       const auto change = request_.action == Action::stop
-                              ? RoleEdit{parts_, true, service_to_detach(document, conditions)}
-                              : RoleEdit{own_resources(document), false, &subject()};
+                              ? RoleEdit{state.now(), parts_, true, service_to_detach(document, conditions)}
+                              : RoleEdit{state.now(), own_resources(document), false, &subject()};
       previewed_ = change.operations(document);
       commit_and_wait(change);
       if (change.stops && change.detached != nullptr) warnings_.push_back(msg::service_lifecycle::detached(name()));
@@ -182,6 +179,7 @@ class Lifecycle final : public procedure::StepMachine {
     const auto& document = state.document();
     const auto restart = [&](const std::string& id, const std::string& node) {
       const auto added = add_procedure(procedure::restart(id, node), document, state.now());
+      if (added) restart_commits_.insert(restart_commits_.end(), {added->temporary, added->final});
       return added ? Status() : Status(pass(added.error()));
     };
     if (!subject().definition.everywhere) {
@@ -197,19 +195,25 @@ class Lifecycle final : public procedure::StepMachine {
     std::ranges::stable_partition(nodes, [&](const auto& node) { return node != before_.node; });
     info_.push_back(msg::service_lifecycle::rolling_restart_plan(name(), join(nodes, ", ")));
     // A shared address stays on its node. The health checks would move it while the units are down, so they stop too.
-    RoleEdit detach{{}, true, service_to_detach(document, conditions)};
+    RoleEdit detach{state.now(), {}, true, service_to_detach(document, conditions)};
     for (const auto& id : parts_)
       if (top_level_id(document, id) != subject().clone_id && !state.active(id).empty())
         detach.primitives.push_back(id);
-    const RoleEdit attach{detach.primitives, false, detach.detached};
+    const RoleEdit attach{state.now(), detach.primitives, false, detach.detached};
     for (const auto& node : nodes) {
       const bool detaches = node == before_.node && detach.detached != nullptr;
-      if (detaches) commit_and_wait(detach, attach.commit());
+      const auto detaching = detaches ? detach.operations(document) : procedure::Operations();
+      if (detaches) {
+        commit_and_wait(detach, attach.commit());
+        restart_commits_.push_back(detaching);
+      }
       if (auto added = restart(subject().clone_id, node); !added) return added;
       if (!detaches) continue;
       commit_and_wait(attach);
-      const auto first = detach.operations(document);
-      previewed_.insert(previewed_.begin(), first.begin(), first.end());
+      const auto detached = cib::apply(document, {detaching, "", "", "", state.now().at});
+      if (!detached) return pass(detached.error());
+      restart_commits_.push_back(attach.operations(detached->document));
+      previewed_.insert(previewed_.begin(), detaching.begin(), detaching.end());
     }
     return {};
   }
@@ -247,7 +251,8 @@ class Lifecycle final : public procedure::StepMachine {
     for (const auto& other : find_services(document))
       for (const auto& id : other.address_ids)
         if (other.definition.name != name() && is_listed(subject().address_ids, id)) return &subject();
-    const auto interrupted = interruptions(document, RoleEdit{parts_, true}.operations(document), conditions);
+    const auto interrupted =
+        interruptions(document, RoleEdit{conditions.now, parts_, true}.operations(document), conditions);
     return interrupted && !interrupted->others.empty() ? &subject() : nullptr;
   }
 
@@ -318,7 +323,8 @@ class Lifecycle final : public procedure::StepMachine {
   Names parts_;  ///< the file system, the units and the health checks
   std::set<UserMessage> old_failures_;
   procedure::Sequence steps_;
-  procedure::Operations previewed_;
+  procedure::Operations previewed_;  ///< the edit that affects the clients
+  std::vector<procedure::Operations> restart_commits_;
   Duration wait_limit_ = 1min;
   std::vector<UserMessage> info_, warnings_;  ///< for the next step
 };

@@ -32,6 +32,7 @@ using MoveCheck = std::function<Status(const cib::Document&, const procedure::Mo
                                        const procedure::PlannedEdits&, const forecast::Conditions&)>;
 
 /// Returns the procedure for the request. The preview of a move or a restart has its temporary edit.
+/// That of a restart also has all commits, in Step::previewed_commits.
 [[nodiscard]] std::unique_ptr<procedure::StepMachine> lifecycle(ActionRequest request, MoveCheck check_move, Mode mode);
 
 }  // namespace relevo::cli::service

@@ -18,17 +18,23 @@ namespace relevo::cli::service {
 
 /// Returns the operations that stop those primitives, and leave a remaining address running.
 [[nodiscard]] std::vector<cib::Operation> stop_service(const cib::Document& document, const Service& service);
-/// Returns the operations that delete those primitives, with their group, clones and constraints.
+/// Returns the change that deletes those primitives, with their group, clones and constraints. Its warnings name the
+/// administrator's configuration that is deleted with them.
+[[nodiscard]] edit::EditResult deletion_of(const cib::Document& document, const Service& service);
+/// Returns the operations of deletion_of().
 [[nodiscard]] std::vector<cib::Operation> delete_service(const cib::Document& document, const Service& service);
 
-/// Deletes an element with all references to it and to its descendants.
-void delete_element(edit::Draft& draft, pugi::xml_node element);
-/// Removes one of Service::parts() from the service. An address that must remain is not deleted.
-void remove_part(edit::Draft& draft, const cib::Document& original, const Service& service, const std::string& id);
-/// Returns the location constraints that use the result of the gateway check.
-[[nodiscard]] std::vector<pugi::xml_node> gateway_rules(const cib::Document& document, const Service& service);
-/// Switches the colocations of the addresses with the service's clone between the scores `0` and `INFINITY`.
-/// With 0, the addresses keep running while the clone stops, and the constraints still identify them.
+/// Returns the name of another service on the same address, or an empty string.
+[[nodiscard]] std::string other_user_of_address(const cib::Document& document, const Service& service,
+                                                const std::string& id);
+/// Removes one of Service::parts() from the service, with the service's constraints for it. An address that must remain
+/// is not deleted. The service's group and clone remain even if they become empty.
+void remove_part(edit::Draft& draft, const cib::Document& original, const Service& service, const std::string& id,
+                 edit::EditResult& result);
+/// Removes the group or the clone from the service. It is deleted unless it has members left.
+void release_collection(edit::Draft& draft, const Service& service, const std::string& id, edit::EditResult& result);
+/// Switches the service's colocations of its addresses with its clone between the scores `0` and `INFINITY`.
+/// With 0, the addresses keep running while the clone stops.
 void set_clone_colocations(const cib::Document& copy, const Service& service, const char* score);
 
 }  // namespace relevo::cli::service

@@ -1,5 +1,6 @@
 // The sequence of steps that removes a service.
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "cli/plans/service/procedure.hpp"
@@ -75,7 +76,13 @@ class Removal final : public procedure::StepMachine {
                                                                : msg::service::address_kept(definition.addresses[i]));
     guarded_units_ = service.is_guarded() ? definition.units : Names();
     stage_ = Stage::deleting;
-    return commit_step_for(delete_service(document, service));
+    auto deletion = deletion_of(document, service);
+    result_.insert(result_.end(), deletion.info.begin(), deletion.info.end());
+    auto step = commit_step_for(std::move(deletion.operations));
+    // The warnings precede the commit, so the user sees them even if its outcome remains unknown.
+    for (auto& warning : deletion.warnings)
+      if (reported_.insert(warning).second) step.warnings.push_back(std::move(warning));
+    return step;
   }
 
   /// The service stays disabled. If a slow stop were followed by a start, no attempt to remove it could succeed.
@@ -101,7 +108,6 @@ class Removal final : public procedure::StepMachine {
 
   Step finish(const NodeReports& reports) {
     for (const auto& [node, report] : reports) {
-      if (report.is_legacy) continue;
       for (const auto& problem : report.problems)
         warnings_.push_back(msg::service_update::release_unverified(node, problem));
       for (const auto& warning : report.warnings) warnings_.push_back(msg::service::on_node(node, warning));
@@ -115,6 +121,7 @@ class Removal final : public procedure::StepMachine {
   int conflicts_ = 0;
   WallTime deadline_{};
   std::vector<UserMessage> result_, warnings_;
+  std::set<UserMessage> reported_;  ///< by an earlier attempt to commit the deletion
 };
 
 }  // namespace

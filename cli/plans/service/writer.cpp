@@ -5,8 +5,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "cli/plans/service/carry_over.hpp"
+#include "cli/plans/service/ownership.hpp"
 #include "cli/plans/service/removal.hpp"
 #include "common/message/codes/service.hpp"
+#include "common/message/codes/service_ownership.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/cib/resource_view.hpp"
@@ -21,6 +24,7 @@
 #include "resmgr/model/service_units.hpp"
 #include "resmgr/model/start_alone.hpp"
 #include "resmgr/model/vip_score.hpp"
+#include "resmgr/scheduler/input/evaluated.hpp"
 
 namespace relevo::cli::service {
 namespace {
@@ -28,8 +32,6 @@ namespace {
 using edit::Pairs;
 using edit::vip::id_of;
 
-/// It prevents a failback, but stays below the difference of 100 between the nodes of `relevo vip prefer`.
-constexpr const char* member_stickiness = "10";
 /// The time after which a node may run the group again. Two failures of the unit within it cause a failover.
 constexpr const char* group_failure_timeout = "2min";
 /// The score of a node that reaches the gateway. It outranks stickiness, preferences and `relevo vip check`.
@@ -65,7 +67,7 @@ class ServiceWriter {
 
   void write() {
     for (const auto& id : current_.parts()) edit::vip::remove_by_id(element(id), id + temporary_set_suffix);
-    is_disabled_ = cib::ResourceView(element(current_.unit_id)).is_disabled();
+    is_disabled_ = !current_.units.empty() && evaluated(element(current_.unit_id)).is_disabled();
     if (current_.is_changing && !is_disabled_) set_clone_colocations(draft_.document(), current_, "INFINITY");
     write_group();
     write_addresses();
@@ -74,7 +76,10 @@ class ServiceWriter {
     write_checks();
     write_gateway_check();
     remove_other_parts();
+    release_collections();
+    write_stickiness();
     write_dependencies();
+    write_record();
     if (current_.units.empty() || current_.definition.name == wanted_.name) return;
     for (const auto& id : edit::resource_ids(draft_.document()))
       if (owner_of(element(id)) == current_.definition.name)
@@ -84,14 +89,23 @@ class ServiceWriter {
  private:
   [[nodiscard]] pugi::xml_node element(const std::string& id) const { return resource_element(draft_.document(), id); }
 
+  [[nodiscard]] scheduler::EvaluatedResource evaluated(const pugi::xml_node& resource) const {
+    return {resource, change_.now};
+  }
+
+  /// A stopped service stays stopped, together with its new and moved resources.
+  void stay_stopped(pugi::xml_node primitive) {
+    if (is_disabled_ && !evaluated(primitive).is_disabled()) set_meta(primitive, {{"target-role", "Stopped"}});
+  }
+
   void set_meta(pugi::xml_node resource, const Pairs& meta) {
     edit::update_block(draft_, resource, "meta_attributes", meta);
   }
 
   /// An address that may run without quorum would be useless if its service could not. That must never apply to a
   /// service with a file system.
-  [[nodiscard]] Pairs quorum_meta() const {
-    const cib::ResourceView address(wanted_.file_system ? pugi::xml_node() : element(change_.address_ids.front()));
+  [[nodiscard]] Pairs quorum_meta(const Definition& definition) const {
+    const cib::ResourceView address(definition.file_system ? pugi::xml_node() : element(change_.address_ids.front()));
     const std::string start_alone(model::start_alone_attribute);
     const auto need = address.own_meta("requires");
     // The exemption ends when fencing is enabled; see cib::is_service_member().
@@ -103,6 +117,11 @@ class ServiceWriter {
     auto element = parent.append_child(tag);
     for (const auto& [name, value] : attributes) xml::set_attribute(element, name, value);
     return element;
+  }
+
+  pugi::xml_node write_constraint(const char* tag, const std::string& id, Pairs attributes) {
+    attributes.insert(attributes.begin(), {"id", new_constraints_.emplace_back(edit::new_id(draft_, id))});
+    return append(draft_.section("constraints"), tag, attributes);
   }
 
   pugi::xml_node write_parent(const char* tag, const std::string& id, Pairs meta) {
@@ -121,16 +140,20 @@ class ServiceWriter {
       if (id_of(group_) == wanted_.name + "-service" && owner_of(group_).empty())
         return set_meta(group_, {{model::service_attribute, wanted_.name}});
     }
-    // A value on the group would override the administrator's default.
-    const bool has_default = !draft_.document()
-                                  .section("rsc_defaults")
-                                  .find_node([](const pugi::xml_node& pair) {
-                                    return xml::attribute_or(pair, "name") == "resource-stickiness" &&
-                                           xml::attribute_or(pair, "value") != "0";
-                                  })
-                                  .empty();
-    group_ = write_parent("group", wanted_.name + "-service",
-                          has_default ? Pairs{} : Pairs{{"resource-stickiness", member_stickiness}});
+    group_ = write_parent("group", wanted_.name + "-service", {});
+    is_group_new_ = true;
+  }
+
+  /// A value on the group would override the administrator's default, also one that applies only at other times.
+  void write_stickiness() {
+    if (!group_ || !is_group_new_) return;
+    const auto has_default = [&](const pugi::xml_node& member) {
+      return !is_listed({"", "0"}, evaluated(member).default_meta("resource-stickiness"));
+    };
+    const auto timed_default = draft_.document().configuration().select_node(
+        "rsc_defaults/*[.//date_expression]/nvpair[@name='resource-stickiness' and @value!='0']");
+    if (!timed_default && std::ranges::none_of(edit::primitives_in(group_), has_default))
+      set_meta(group_, {{"resource-stickiness", group_stickiness}});
   }
 
   /// Moves a resource into a group, before the first member whose ID passes the test, or else to the end.
@@ -141,11 +164,20 @@ class ServiceWriter {
       if (is_later(id_of(member))) return (void)group.insert_move_before(resource, member);
   }
 
+  /// A constraint between a group and its own member would form a cycle, so such an address stays outside.
+  [[nodiscard]] bool has_constraint_with_group(const std::string& id) const {
+    const auto of_address = edit::constraints_of(draft_.document(), {id});
+    return std::ranges::any_of(edit::constraints_of(draft_.document(), {id_of(group_)}), [&](const auto& constraint) {
+      return is_listed(of_address, constraint) &&
+             !xml::child(draft_.document().section("constraints"), "rsc_location", constraint);
+    });
+  }
+
   void write_addresses() {
     for (const auto& id : change_.address_ids) {
       const auto address = element(id);
       const bool joins = !is_listed(current_.address_ids, id) && !edit::parent_resource(address) &&
-                         !edit::vip::is_imported(draft_.document(), id);
+                         !edit::vip::is_imported(draft_.document(), id) && !has_constraint_with_group(id);
       // The order of the resources breaks ties in the placement, so the group takes the position of the address.
       if (joins && !group_.child("primitive")) draft_.section("resources").insert_move_before(group_, address);
       if (joins || (current_.is_changing && address.parent() == group_))
@@ -168,9 +200,7 @@ class ServiceWriter {
     xml::set_attribute(primitive, "type", agent.type);
     std::erase_if(parameters, [](const auto& pair) { return pair.second.empty(); });
     edit::add_block(draft_, primitive, "instance_attributes", std::move(parameters));
-    std::ranges::copy(quorum_meta(), std::back_inserter(meta));
-    if (parent == group_ && is_disabled_ && !cib::ResourceView(group_).is_disabled())
-      meta.emplace_back("target-role", "Stopped");
+    std::ranges::copy(quorum_meta(wanted_), std::back_inserter(meta));
     std::erase_if(meta, [](const auto& pair) { return pair.second.empty(); });
     meta.emplace_back(model::service_attribute, wanted_.name);
     edit::add_block(draft_, primitive, "meta_attributes", std::move(meta));
@@ -179,6 +209,7 @@ class ServiceWriter {
                               {"start", {{"interval", "0s"}, {"timeout", times.start}}},
                               {"stop", {{"interval", "0s"}, {"timeout", times.stop}}}})
       edit::write_operation(draft_, primitive, operation, true);
+    if (parent == group_) stay_stopped(primitive);
     return primitive;
   }
 
@@ -242,7 +273,15 @@ class ServiceWriter {
     for (const auto& [name, value] : recovery_meta(wanted_))
       if (view.own_meta(name) == edit::value_or(recovery_meta(current_.definition), name))
         set_meta(unit, {{name, value}});
-    if (wanted_.file_system.has_value() != current_.definition.file_system.has_value()) set_meta(unit, quorum_meta());
+    if (wanted_.file_system.has_value() == current_.definition.file_system.has_value()) return;
+    for (const auto& [name, value] : quorum_meta(wanted_)) {
+      const auto present = view.own_meta(name);
+      const bool is_own = present == edit::value_or(quorum_meta(current_.definition), name);
+      const bool is_unsafe = wanted_.file_system && (present == "nothing" || parse_bool(present).value_or(false));
+      if (is_own || is_unsafe) set_meta(unit, {{name, value}});
+      if (!is_own && is_unsafe)
+        result_.warnings.push_back(msg::service_ownership::exemption_deleted(name, id_of(unit)));
+    }
   }
 
   void write_units() {
@@ -254,9 +293,10 @@ class ServiceWriter {
       const auto primitive = element(unit.id);
       if (is_new || wanted_.everywhere != current_.definition.everywhere) {
         place_before(parent, primitive, [&](const auto& id) { return is_listed(current_.check_ids, id); });
-        if (is_disabled_ && !cib::ResourceView(primitive).is_disabled())
-          set_meta(primitive, {{"target-role", "Stopped"}});
+        stay_stopped(primitive);
       }
+      if (is_new || !change_.request.local_files.empty())
+        set_meta(primitive, {{local_files_meta, join(wanted_.local_files, ",")}});
       if (!is_new) write_recovery(primitive);
       write_members_and_timeouts(unit, is_new);
       unit_ids_.push_back(unit.id);
@@ -299,28 +339,58 @@ class ServiceWriter {
         continue;
       }
       // A check that replaces another one inherits its operations and meta attributes.
-      keep(current_.check_ids[*next++], health::check_parameters(check));
+      const auto& id = current_.check_ids[*next++];
+      set_meta(element(id), {{"relevo-vip-check", ""}});
+      keep(id, health::check_parameters(check));
     }
   }
 
   void remove_other_parts() {
     for (const auto& id : current_.parts()) {
       if (is_listed(kept_, id)) continue;
-      remove_part(draft_, change_.original, current_, id);
-      // An address that remains no longer follows the service.
-      if (element(id).parent() == group_) draft_.section("resources").insert_move_after(element(id), group_);
-      for (const auto& parent : {current_.group_id, current_.clone_id})
-        while (const auto constraint = constraint_between(id, parent)) delete_element(draft_, constraint);
+      remove_part(draft_, change_.original, current_, id, result_);
+      if (const auto address = element(id)) leave_address(address);
     }
-    if (const auto clone = element(current_.clone_id); clone && edit::primitives_in(clone).empty())
-      delete_element(draft_, clone);
-    if (!group_.child("primitive")) delete_element(draft_, std::exchange(group_, {}));
   }
 
-  pugi::xml_node constraint_between(const std::string& one, const std::string& other) {
-    return draft_.section("constraints").find_child([&](const pugi::xml_node& constraint) {
-      return !other.empty() && edit::refers_to_any(constraint, {one}) && edit::refers_to_any(constraint, {other});
-    });
+  /// An address that remains no longer follows the service.
+  void leave_address(pugi::xml_node address) {
+    const auto id = id_of(address);
+    if (address.parent() == group_) draft_.section("resources").insert_move_after(address, group_);
+    const auto position = std::ranges::find(current_.address_ids, id) - current_.address_ids.begin();
+    const auto& text = current_.definition.addresses.at(static_cast<std::size_t>(position));
+    const auto other = other_user_of_address(change_.original, current_, id);
+    result_.info.push_back(other.empty() ? msg::service_ownership::address_not_created(text)
+                                         : msg::service_ownership::address_shared(text, other));
+  }
+
+  /// Returns the top-level resources that held the units before the change. The administrator may have moved a unit.
+  [[nodiscard]] Names previous_holders() const {
+    Names ids;
+    for (const auto& unit : current_.units)
+      if (const auto top = top_level_id(change_.original, unit.id); top != unit.id) ids.push_back(top);
+    return edit::without_duplicates(ids);
+  }
+
+  void release_collections() {
+    if (wanted_.everywhere != current_.definition.everywhere)
+      for (const auto& id : previous_holders()) {
+        const auto from = element(id), to = clone_ ? clone_ : group_;
+        if (!from || from == to) continue;
+        carry_over(draft_, current_, {from, to, unit_ids_, change_.address_ids, change_.now}, result_);
+        if (from != group_) release_collection(draft_, current_, id, result_);
+      }
+    if (!group_.child("primitive")) delete_collection(draft_, current_, std::exchange(group_, {}), result_);
+  }
+
+  void write_record() {
+    // A repeated addition changes nothing, also in a service of an earlier release.
+    if (!current_.is_recorded && change_.request.service.empty() && draft_.operations().empty()) return;
+    auto ids = change_.address_ids;
+    for (const auto* constraints : {&current_.constraint_ids, &std::as_const(new_constraints_)})
+      ids.insert(ids.end(), constraints->begin(), constraints->end());
+    if (is_group_new_ || (current_.owns_group && !current_.group_id.empty())) ids.push_back(id_of(group_));
+    record_ownership(draft_, unit_ids_, std::move(ids));
   }
 
   void write_dependencies() {
@@ -334,18 +404,12 @@ class ServiceWriter {
   }
 
   void write_dependency(const std::string& dependent, const std::string& primary, const char* order_kind) {
-    const auto constraints = draft_.section("constraints");
-    append(constraints, "rsc_colocation",
-           {{"id", edit::new_id(draft_, fmt::format("colocation-{}-{}-INFINITY", dependent, primary))},
-            {"rsc", dependent},
-            {"with-rsc", primary},
-            // A stopped clone must not stop an address that others use. `relevo service start` raises the score.
-            {"score", primary == id_of(clone_) && is_disabled_ ? "0" : "INFINITY"}});
-    append(constraints, "rsc_order",
-           {{"id", edit::new_id(draft_, fmt::format("order-{}-{}", primary, dependent))},
-            {"first", primary},
-            {"then", dependent},
-            {"kind", order_kind}});
+    // A stopped clone must not stop an address that others use. `relevo service start` raises the score.
+    const auto* score = primary == id_of(clone_) && is_disabled_ ? "0" : "INFINITY";
+    write_constraint("rsc_colocation", fmt::format("colocation-{}-{}-INFINITY", dependent, primary),
+                     {{"rsc", dependent}, {"with-rsc", primary}, {"score", score}});
+    write_constraint("rsc_order", fmt::format("order-{}-{}", primary, dependent),
+                     {{"first", primary}, {"then", dependent}, {"kind", order_kind}});
   }
 
   void write_gateway_check() {
@@ -356,9 +420,10 @@ class ServiceWriter {
         std::ranges::find_if(addresses, [&](const auto& one) { return element(one).parent() != group_; });
     const auto& address = outside == addresses.end() ? addresses.front() : *outside;
     if (!current_.gateway_id.empty()) {
-      for (const auto& rule : gateway_rules(draft_.document(), current_))
-        if (const auto target = xml::attribute_or(rule, "rsc");
-            is_listed(current_.address_ids, target) && !is_listed(addresses, target))
+      for (const auto& rule : draft_.section("constraints").children("rsc_location"))
+        if (const auto target = xml::attribute_or(rule, "rsc"); is_listed(current_.constraint_ids, id_of(rule)) &&
+                                                                is_listed(current_.address_ids, target) &&
+                                                                !is_listed(addresses, target))
           xml::set_attribute(rule, "rsc", address);
       return keep(current_.gateway_id, {{"host_list", wanted_.gateway}});
     }
@@ -370,9 +435,8 @@ class ServiceWriter {
         {{"failure-timeout", edit::vip::start_retry_timeout}}, {"60s", "20s", "60s", "3s"});
     // The rule is a preference and not a ban, so the service keeps running if no node reaches the gateway. A node
     // without a result counts as connected. Otherwise the service would move to the first node that publishes one.
-    const auto location_id = edit::new_id(draft_, "location-" + id);
-    const auto location =
-        append(draft_.section("constraints"), "rsc_location", {{"id", location_id}, {"rsc", address}});
+    const auto location = write_constraint("rsc_location", "location-" + id, {{"rsc", address}});
+    const auto location_id = id_of(location);
     const auto rule = append(location, "rule",
                              {{"id", edit::new_id(draft_, location_id + "-rule")},
                               {"boolean-op", "or"},
@@ -389,8 +453,8 @@ class ServiceWriter {
   const Definition& wanted_;
   edit::EditResult& result_;
   pugi::xml_node group_, clone_;
-  bool is_disabled_ = false;  ///< a stopped service stays stopped, together with its new resources
-  Names unit_ids_;
+  bool is_disabled_ = false, is_group_new_ = false;
+  Names unit_ids_, new_constraints_;
   Names kept_;  ///< the resources that must not be removed
 };
 

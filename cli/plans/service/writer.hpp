@@ -3,6 +3,7 @@
 
 #include "cli/plans/service/configuration.hpp"
 #include "cli/plans/service/unit_set.hpp"
+#include "common/base/local_time.hpp"
 #include "resmgr/edit/draft.hpp"
 
 namespace relevo::cli::service {
@@ -15,9 +16,11 @@ struct ServiceChange {
   const Definition& wanted;
   const Names& address_ids;  ///< the resources of the wanted addresses, which the draft must already have
   const UnitSets& sets;
+  LocalTime now;  ///< for the rules in the configuration
 };
 
 /// Changes only what differs between the two definitions, so the administrator's own edits remain.
+/// carry_over.hpp describes what happens to those that refer to an element which the change deletes.
 void write_service(edit::Draft& draft, const ServiceChange& change, edit::EditResult& result);
 
 }  // namespace relevo::cli::service
