@@ -6,3 +6,4 @@ add_test(NAME headers COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/headers.py ${C
 set_tests_properties(headers PROPERTIES PROCESSORS 2 LABELS compute)
 add_test(NAME options_are_read COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/options_are_read.py ${CMAKE_SOURCE_DIR})
 add_test(NAME message_marks COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/message_marks.py ${CMAKE_SOURCE_DIR})
+add_test(NAME attributes_are_listed COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/attributes_are_listed.py ${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR}/ocf)

@@ -5,16 +5,14 @@
 #include <iterator>
 #include <utility>
 
-#include "common/health/check.hpp"
 #include "common/message/codes/cib_access.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/xml/tree.hpp"
 #include "common/xml/xpath.hpp"
-#include "resmgr/cib/acl/check_commands.hpp"
+#include "resmgr/cib/acl/privileged_attributes.hpp"
 #include "resmgr/cib/apply_records.hpp"
 #include "resmgr/cib/permission_xpath.hpp"
 #include "resmgr/cib/properties.hpp"
-#include "resmgr/model/takeover_attribute.hpp"
 
 namespace relevo::cib::acl {
 namespace {
@@ -64,6 +62,13 @@ void deny_apply_records(const pugi::xml_node& element, AccessMap& selected) {
   for (const auto& set : element.root().child("cib").child("configuration").child("crm_config").children())
     if (is_apply_record(set))
       for (const auto& part : set.select_nodes("descendant-or-self::*")) selected[part.node()] = Access::deny;
+}
+
+UserMessage privilege_error(const std::string& user, const PrivilegedAttribute& attribute) {
+  if (attribute.effect == model::AttributeEffect::root) return msg::doctor::check_command_denied(user, attribute.name);
+  if (attribute.effect == model::AttributeEffect::unlisted)
+    return msg::cib_access::reserved_attribute_denied(user, attribute.name);
+  return msg::cib_access::attribute_affects_others(user, attribute.name);
 }
 
 /// Finds the first forbidden difference between two CIBs. Each function returns that element, or a null node.
@@ -199,12 +204,10 @@ Status Policy::check_change(const pugi::xml_node& before, const pugi::xml_node& 
     for (const auto& root : {before, after}) deny_apply_records(root, selected);
   auto denied = ChangeChecker(selected).compare(before, after);
   if (!denied) {
-    // An operator usually may write meta attributes, to set target-role. That right must not give root access.
+    // An operator usually may write meta attributes, to set target-role. That right must not reach further.
     if (may_write(selected, before.child("configuration").child("resources"))) return {};
-    for (const auto* name : {model::check_command_attribute, health::check_parameter})
-      if (sets_check_command(before, after, name))
-        return fail(ErrorKind::permission, msg::doctor::check_command_denied(user_, name));
-    return {};
+    const auto changed = changed_privileged_attribute(before, after);
+    return changed ? fail(ErrorKind::permission, privilege_error(user_, *changed)) : Status();
   }
   // The error must not reveal an element that the user may not read.
   while (denied && access_to(selected, denied) == Access::deny) denied = denied.parent();

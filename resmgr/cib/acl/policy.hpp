@@ -47,8 +47,8 @@ class Policy {
   /// Removes the elements that the user may not read. A denied ancestor of a readable element keeps only its ID.
   /// Errors: permission, if nothing is readable.
   Status remove_unreadable(pugi::xml_node root) const;
-  /// Checks that the user may write every difference between two `cib` elements. A check command also needs write
-  /// access to the resources section. Errors: permission.
+  /// Checks that the user may write every difference between two `cib` elements. An attribute that acts as root or on
+  /// other resources also needs write access to the resources section. Errors: permission.
   Status check_change(const pugi::xml_node& before, const pugi::xml_node& after) const;
 
  private:

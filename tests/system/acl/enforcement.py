@@ -65,6 +65,16 @@ def check_other_paths() -> None:
     expect(b"reserved" in membership.stream.read(), "alice cannot join the process group of the resource managers")
 
 
+def check_privileged_attributes() -> None:
+    before = configuration()
+    for line in ("relevo resource meta web relevo-units=ssh.service", "crm_resource -r web --meta -p relevo_check-command -v true",
+                 "pcs resource op add web start relevo-service=db --force", "crm resource meta web set relevo-service db"):
+        expect(run_as("alice", line)[0] != 0 and configuration() == before, f"alice cannot run '{line}'")
+    succeed("root", "relevo resource meta web relevo-check-command=true")
+    expect(run_as("alice", "relevo resource meta web relevo-check-command=")[0] != 0, "alice cannot delete a check command")
+    succeed("alice", "relevo resource meta web relevo-drain=1s priority=1; relevo resource disable web; relevo resource enable web")
+
+
 def check_write_access_to_root() -> None:
     succeed("root", "pcs acl role create admin write xpath /cib; pcs acl user create norole admin")
     succeed("norole", "attrd_updater -n weight -U 1; crm_ticket -t site --grant --force; pcs resource cleanup; pcs stonith fence $N2 --off")
@@ -73,6 +83,7 @@ def check_write_access_to_root() -> None:
 
 def test() -> None:
     check_edits_and_undo()
+    check_privileged_attributes()
     check_other_paths()
     check_identity()
     check_subscription()

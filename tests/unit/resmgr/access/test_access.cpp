@@ -119,6 +119,16 @@ TEST_CASE("the right to write meta attributes does not include the check command
   AclCluster().as_alice({add_set("web", command)});
 }
 
+TEST_CASE("a node attribute that the cluster takes as evidence needs more than the right to write it", "[acl]") {
+  const AclCluster cluster(Permissions{{"read", "/cib"}, {"write", "//node_state"}});
+  const auto may_set = [&](const std::string& name) {
+    return acls::check_write_attribute(cluster.document, cluster.policy(), "n1", name, "1").has_value();
+  };
+  CHECK((may_set("pingd") && may_set("#health-disk") && may_set("#private-note")));
+  for (const auto* name : {"#watchdog-state", "relevo-storage-lost", "#private-relevo-ended-owners", "relevo-new"})
+    CHECK_FALSE(may_set(name));
+}
+
 TEST_CASE("pushing an edited view keeps every hidden element in its place", "[acl]") {
   AclCluster cluster, expected;
   const auto edited = cib::apply(cluster.view(), {{set_value("port", "2")}, "", "", "", {}}).value();

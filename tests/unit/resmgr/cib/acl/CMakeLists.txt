@@ -1,1 +1,1 @@
-relevo_test(unit_cib_acl SOURCES test_policy.cpp DEPS relevo_resmgr_cib_acl)
+relevo_test(unit_cib_acl SOURCES test_policy.cpp test_privileged_attributes.cpp DEPS relevo_resmgr_cib_acl)
