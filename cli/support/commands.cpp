@@ -7,7 +7,6 @@
 #include "cli/support/output.hpp"
 #include "cli/support/typed_name.hpp"
 #include "common/base/text.hpp"
-#include "common/message/codes/args.hpp"
 #include "common/message/codes/cli.hpp"
 #include "common/message/codes/pcs_options.hpp"
 
@@ -21,8 +20,7 @@ void list(const std::string& program, const CommandTable& table, const std::stri
 }
 
 Status check_arguments(const Arguments& parsed, const Usage& usage, const std::string& usage_line) {
-  // Only one value would be used. The user may have expected both, as with two addresses.
-  if (!parsed.repeated().empty()) return fail(msg::args::repeated_option(parsed.repeated().front()));
+  for (const auto& name : parsed.repeated()) print_warning(msg::cli::last_value_used(name));
   for (const auto& option : usage.options) {
     const auto key = option.key(), name = (key.size() > 1 ? "--" : "-") + key;
     if (parsed.has(key) && option.help.starts_with("Ignored")) warn_no_effect(name);

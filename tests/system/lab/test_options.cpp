@@ -97,8 +97,10 @@ TEST_CASE("commands: a group runs its default command if the arguments name none
   CHECK(group.run("relevo group", {"other"}) == exit_usage);
 }
 
-TEST_CASE("options: two different values for one option are refused, even under different names", "[cli]") {
-  CHECK(run_sample({"-n", "x", "--name=y"}).error() == exit_usage);
-  CHECK(run_sample({"--nodes=2", "--nodes=3"}).error() == exit_usage);
-  CHECK(run_sample({"-n", "x", "--name=x", "--bare", "--bare"}));
+TEST_CASE("options: the last of two values for one option applies, even under different names", "[cli]") {
+  const auto got = run_sample({"-n", "x", "--name=y", "--nodes=2", "--nodes=3"}).value();
+  CHECK(got.value("name") == "y");
+  CHECK(got.number("nodes") == 3);
+  CHECK(got.repeated() == Words{"--name", "--nodes"});
+  CHECK(run_sample({"-n", "x", "--name=x", "--bare", "--bare"}).value().repeated().empty());
 }
