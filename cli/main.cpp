@@ -269,8 +269,7 @@ CommandTable verbs() {
   table.push_back(Command("host-operation", "", run_host_operation,
                           Usage("NAME", 1, 1, "Perform the request on standard input for relevo-hostd.")));
   for (auto& command : update::unit_commands()) table.push_back(std::move(command));
-  // A helper of release 0.3.0 that is still running after an upgrade starts these commands.
-  table.insert(table.end(), {doctor::node_command(), drill::sandbox_command(), service_command::node_command(), report_command::node_command()});
+  table.push_back(drill::sandbox_command());
   for (const auto& name : field_names())
     table.push_back({name, "", [name](const Args& args) { return run_as(name, args); }});
   return table;

@@ -4,7 +4,6 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <poll.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -20,23 +19,6 @@
 
 namespace relevo::net {
 namespace {
-
-/// Returns the open and locked record, or -1 if there is none. During an upgrade, this code can run beside the resource
-/// manager of release 0.3.0, which locks each record instead of taking a RenewalLock.
-int lock_record(const std::string& path) {
-  for (;;) {
-    const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
-    if (fd < 0) return -1;
-    int locked = -1;
-    do locked = ::flock(fd, LOCK_EX);
-    while (locked != 0 && errno == EINTR);
-    struct stat info{};
-    // Replaced or removed between opening and locking: a lock on what nobody finds any more is worth nothing.
-    if (locked == 0 && ::fstat(fd, &info) == 0 && info.st_nlink > 0) return fd;
-    ::close(fd);
-    if (locked != 0) return -1;
-  }
-}
 
 std::optional<LeaseRecord> read_record(int fd) {
   std::array<char, 256> buffer{};
@@ -126,11 +108,9 @@ Status write_lease(const std::string& folder, const std::string& resource, const
   if (fd < 0) return fail(msg::general::context(temporary, errno_text(errno)));
   const auto written = ::write(fd, line.data(), line.size());
   ::close(fd);
-  const int replaced = lock_record(path);
   // No fsync: after a power cut the address is gone as well.
   const bool done = written == static_cast<ssize_t>(line.size()) && ::rename(temporary.c_str(), path.c_str()) == 0;
   const int error = errno;
-  if (replaced >= 0) ::close(replaced);
   if (!done) {
     ::unlink(temporary.c_str());
     return fail(msg::general::context(path, errno_text(error)));
@@ -159,10 +139,7 @@ std::vector<std::string> leased_resources(const std::string& folder) {
 }
 
 void remove_lease(const std::string& folder, const std::string& resource) {
-  const auto path = lease_path(folder, resource);
-  const int held = lock_record(path);
-  ::unlink(path.c_str());
-  if (held >= 0) ::close(held);
+  ::unlink(lease_path(folder, resource).c_str());
   wait_for_renewals(folder);
 }
 

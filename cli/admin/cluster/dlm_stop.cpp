@@ -5,9 +5,6 @@
 #include "cli/supervisor/ring.hpp"
 #include "cli/supervisor/running.hpp"
 #include "cli/supervisor/stop.hpp"
-#include "cli/support/exit_codes.hpp"
-#include "cli/support/options.hpp"
-#include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/io/dlm.hpp"
 #include "common/io/local_time.hpp"
@@ -52,12 +49,6 @@ Status check_can_release(const io::Root& root) {
   return {};
 }
 
-int release_dlm(const Arguments& args) {
-  const auto root = io::find_root(args.value("root"));
-  const auto done = args.has("check") ? check_can_release(root) : release_lockspaces(root);
-  return done ? exit_ok : print_error(done.error());
-}
-
 }  // namespace
 
 Status check_no_lockspaces(const io::Root& root) {
@@ -77,13 +68,6 @@ void add_dlm_handler(hostd::Handlers& handlers) {
   handlers.add(hostd::ops.release_dlm, [](const hostd::DlmRelease& request, const hostd::Respond<>& respond) {
     respond.with((request.only_check ? check_can_release : release_lockspaces)(io::find_root("")));
   });
-}
-
-Command release_dlm_command() {
-  return Command(
-      "release-dlm", "", release_dlm,
-      Usage("[--check] [--root DIR]", 0, 0, "Stop the resource manager of this node if the node has DLM lockspaces.",
-            {{"--check", "Only check that the stop would release the lockspaces"}, root_option}));
 }
 
 }  // namespace relevo::cli::cluster_admin

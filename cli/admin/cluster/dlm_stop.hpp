@@ -3,7 +3,6 @@
 #pragma once
 
 #include "cli/hostd/protocol/handlers.hpp"
-#include "cli/support/commands.hpp"
 #include "common/base/result.hpp"
 #include "common/io/root.hpp"
 
@@ -18,8 +17,5 @@ namespace relevo::cli::cluster_admin {
 
 /// Adds the handler through which relevo-hostd calls release_lockspaces().
 void add_dlm_handler(hostd::Handlers& handlers);
-
-/// Returns the hidden command `relevo cluster release-dlm`, which the helper of release 0.3.0 runs instead.
-[[nodiscard]] Command release_dlm_command();
 
 }  // namespace relevo::cli::cluster_admin

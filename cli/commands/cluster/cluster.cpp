@@ -1,7 +1,6 @@
 // The table of `relevo cluster`.
 #include "cli/commands/cluster/cluster.hpp"
 
-#include "cli/admin/cluster/dlm_stop.hpp"
 #include "cli/admin/cluster/node_control.hpp"
 #include "cli/commands/cluster/key.hpp"
 #include "cli/supervisor/other_stack.hpp"
@@ -23,7 +22,6 @@ CommandTable commands(bool is_pcs) {
       control(destroy),
       {"key", "List, rotate or retire cluster keys", key_commands},
       supervisor::supervise_command(),
-      cluster_admin::release_dlm_command(),
       {"alone", "", supervisor::check_other_stack_main},
   };
 }

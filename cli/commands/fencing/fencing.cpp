@@ -8,17 +8,14 @@
 #include "cli/commands/fencing/reboot_test.hpp"
 #include "cli/commands/fencing/setup.hpp"
 #include "cli/commands/fencing/setup_requests.hpp"
-#include "cli/hostd/client/child_process.hpp"
 #include "cli/support/commands.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
-#include "cli/support/prompt.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/fencing_setup.hpp"
 #include "common/message/codes/sbd_command.hpp"
 #include "common/message/codes/witness_command.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::fencing {
 namespace {
@@ -88,17 +85,6 @@ int end_pause(const Arguments& args) {
   return exit_ok;
 }
 
-/// The helper of release 0.3.0 runs this command. It passes a secret on standard input, never in the request.
-int serve_request(const Args& args) {
-  auto request = resmgr::read_json(args.size() == 1 ? args.front() : "");
-  if (!request || request->contains("secret")) return print_usage_error(msg::sbd_command::request_invalid());
-  const auto& store_token = hostd::ops.store_arbiter_token.wire;
-  if (resmgr::text_of(*request, store_token.member) == store_token.value) (*request)["secret"] = prompt_line("", false);
-  hostd::Handlers handlers;
-  add_handlers(handlers);
-  return hostd::client::perform(handlers, store_token.name, *request);
-}
-
 }  // namespace
 
 CommandTable commands() {
@@ -166,8 +152,7 @@ CommandTable commands() {
                     "Resume watchdog fencing on all nodes after 'relevo fencing pause'.\n\n"
                     "Example:\n"
                     "  relevo fencing resume",
-                    {root_option})),
-      {"node-request", "", serve_request}};
+                    {root_option}))};
 }
 
 }  // namespace relevo::cli::fencing

@@ -79,13 +79,10 @@ Result<hostd::ByHost<typename Op::Answer>> ask_all(const io::Root& root, const s
   hostd::ByHost<typename Op::Answer> answers;
   std::vector<UserMessage> errors;
   for (const auto& [node, reply] : *replies) {
-    auto problem = reply ? UserMessage() : reply.error().reason;
-    // Release 0.3.0 sends an error as part of the answer.
-    if constexpr (requires { reply->problem; }) problem = reply ? reply->problem : problem;
-    if (problem.empty())
+    if (reply)
       answers[node] = *reply;
     else
-      errors.push_back(sbd_admin::about_node(node, problem));
+      errors.push_back(sbd_admin::about_node(node, reply.error().reason));
   }
   if (!errors.empty()) return fail(join_messages(errors, "\n"));
   return answers;

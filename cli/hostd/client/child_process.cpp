@@ -10,7 +10,10 @@
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::hostd::client {
+namespace {
 
+/// Calls the handler, which must respond before it returns. Prints the answer or the error, and returns the exit code.
+/// An answer of the type Text is printed as it is, and any other answer as JSON.
 int perform(const Handlers& handlers, std::string_view name, const nlohmann::json& args) {
   if (::geteuid() != 0) return print_error({msg::hostd_client::child_needs_root(), ErrorKind::permission});
   int code = exit_failed;
@@ -25,6 +28,8 @@ int perform(const Handlers& handlers, std::string_view name, const nlohmann::jso
     return print_error(Error(msg::hostd_client::child_operation_unknown(name)));
   return code;
 }
+
+}  // namespace
 
 int perform_from_input(const Handlers& handlers, std::string_view name) {
   handlers.assert_complete(Process::child);

@@ -5,10 +5,6 @@
 
 namespace relevo::cli::hostd::client {
 
-/// Calls the handler, which must respond before it returns. Prints the answer or the error, and returns the exit code.
-/// An answer of the type Text is printed as it is, and any other answer as JSON.
-int perform(const Handlers& handlers, std::string_view name, const nlohmann::json& args);
-
 /// Implements the hidden command `relevo host-operation NAME`. It reads the arguments from standard input, because they
 /// can contain a secret, and every user can read a command line.
 int perform_from_input(const Handlers& handlers, std::string_view name);

@@ -92,7 +92,6 @@ struct PreparedSetup { std::string id{}, from{}; RELEVO_WIRE(id, from) };
 struct NodeState {
   bool running = false, configured = false, enabled = false;
   bool outdated = false;  ///< an upgrade has replaced the program of relevo-hostd
-  bool link_gaps = true;  ///< release 0.3.0 leaves a gap in the link numbers only if every host reports this
   std::int64_t time = 0;
   unsigned level = 0;
   std::string version{}, cluster{}, lockspaces{};
@@ -103,7 +102,7 @@ struct NodeState {
   std::string dlm_error{};                    ///< why a stop would leave DLM lockspaces
   std::map<std::string, Strings> resolved{};  ///< the IP addresses of each name in `resolve`
   std::vector<std::uint16_t> taken{};         ///< those of `ports` that are in use
-  RELEVO_WIRE(running, configured, enabled, outdated, link_gaps, time, level, version, cluster, lockspaces, addresses,
+  RELEVO_WIRE(running, configured, enabled, outdated, time, level, version, cluster, lockspaces, addresses,
               nodes, prepared, ring, dlm_error, resolved, taken)
 };
 
@@ -188,7 +187,7 @@ struct DiskPath { std::string path{}; RELEVO_WIRE(path) };
 struct FenceTarget { std::string target{}; RELEVO_WIRE(target) };
 struct Secret { std::string secret{}; RELEVO_WIRE(secret) };
 /// `uuid` belongs to an SBD disk.
-struct FencingCheck { UserMessage problem{}; std::string uuid{}, boot_id{}; RELEVO_WIRE(problem, uuid, boot_id) };
+struct FencingCheck { std::string uuid{}, boot_id{}; RELEVO_WIRE(uuid, boot_id) };
 // clang-format on
 
 /// The size limit of a child process's answer. Escaped as a JSON string, it still fits in one message between hosts.

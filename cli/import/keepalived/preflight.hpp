@@ -30,7 +30,7 @@ struct PreflightReport {
   /// The kinds are `check`, `script`, `nic` (a missing interface), `include` (by its index) and `open` (a program that
   /// others can modify).
   std::map<std::string, std::string> problems;
-  bool has_inspected = false;  ///< the node has inspected its scripts and includes, which release 0.3.0 does not do
+  bool has_inspected = false;  ///< the node has inspected its scripts and includes
   std::multimap<std::size_t, script_scan::KeepalivedUse> keepalived_uses;  ///< by index in imported_commands()
 };
 /// The reports of the online nodes, by node name.

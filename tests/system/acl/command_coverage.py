@@ -10,10 +10,8 @@ from command_entries import DIRECTORY, read_entries
 from labkit import BIN, RELEVO, run
 
 SOURCE = Path(__file__).parents[3]
-# The parent command of the hidden commands in a source file, if it is not the name of the file's directory.
-# The words before the hidden commands of each source file.
-PARENTS = {"main.cpp": "", "doctor.cpp": "", "report.cpp": "", "service.cpp": "", "hosts.cpp": "(cluster|pcsd) ", "device.cpp": "quorum device ",
-           "supervisor.cpp": "cluster ", "dlm_stop.cpp": "cluster "}
+# The words before the hidden commands of a source file, if they are not the name of the file's directory.
+PARENTS = {"main.cpp": "", "hosts.cpp": "(cluster|pcsd) ", "device.cpp": "quorum device ", "supervisor.cpp": "cluster "}
 # The help of these tools does not separate commands from options.
 TOOLS_WITH_ONE_LIST = ("corosync-cfgtool", "corosync-cmapctl", "corosync-quorumtool")
 WORD = r"[a-z][a-z_-]*"
@@ -62,7 +60,7 @@ def relevo_commands(words: list[str]) -> Iterator[str]:
 def hidden_commands() -> Iterator[str]:
     """Yields the commands that have no summary in their command table. No help text lists them."""
     yield from relevo_commands(["pcsd"])
-    for path in [SOURCE / "cli/main.cpp", SOURCE / "cli/supervisor/supervisor.cpp", SOURCE / "cli/admin/cluster/dlm_stop.cpp", *SOURCE.glob("cli/commands/**/*.cpp")]:
+    for path in [SOURCE / "cli/main.cpp", SOURCE / "cli/supervisor/supervisor.cpp", *SOURCE.glob("cli/commands/**/*.cpp")]:
         for word in re.findall(rf'(?:(?<!\w)\{{|[Cc]ommand\()\s*"({WORD})", ""[,)]', path.read_text()):
             yield "relevo " + PARENTS.get(path.name, f"{path.parent.name} ") + word
 

@@ -96,9 +96,9 @@ def check_healthy_cluster(lab: Lab) -> None:
 
 
 def check_status(lab: Lab) -> None:
-    def periodic(options: str = "", node: str = "nodo2") -> None:
+    def periodic(checks_all: bool = False, node: str = "nodo2") -> None:
         wait_idle(lab, node)
-        shell(lab, node, f"relevo doctor-node --periodic {options}")
+        shell(lab, node, f"echo '{json.dumps({'all': checks_all})}' | relevo host-operation periodic-checks")
         wait_idle(lab, "nodo1")
 
     doctor(lab, "--only", "takeover", "--record")
@@ -106,9 +106,9 @@ def check_status(lab: Lab) -> None:
     wait_idle(lab, "nodo1")
     before = shell(lab, "nodo1", "cibadmin -Q")
     shell(lab, "nodo1", "rm /tmp/calls")
-    periodic("--all", "nodo1")
+    periodic(True, "nodo1")
     expect("validate-all" not in shell(lab, "nodo1", "cat /tmp/calls"), "the hourly run does not validate a running resource")
-    periodic("--all")
+    periodic(True)
     expect(shell(lab, "nodo1", "cibadmin -Q") == before, "an unchanged result is not written again")
     plain = shell(lab, "nodo1", "pcs status --full; crm_mon -1A; pcs status xml")
     expect("takeover" not in plain and "Readiness" not in plain, "the output for scripts is unchanged")
@@ -116,7 +116,7 @@ def check_status(lab: Lab) -> None:
     shell(lab, "nodo2", "touch /tmp/invalid")
     periodic()
     expect(verdict(lab, "app") == "ready", "a passed check is repeated only by the hourly run")
-    periodic("--all")
+    periodic(True)
     wait_until("the group is blocked", lambda: verdict(lab, "app") == verdict(lab, "VIP") == "blocked")
     expect("takeover checks have found a problem" in shell(lab, "nodo1", "pcs status"), "the status has a warning")
     expect("takeover.validate failed on nodo2" in shell(lab, "nodo1", "relevo status failover"), "the status names the check")

@@ -21,7 +21,7 @@ def add_unit(lab: Lab, name: str, preparation: str = "true", program: str = "/bi
 
 
 def run_periodic_checks(lab: Lab) -> None:
-    wait_until("the periodic checks run", lambda: shell(lab, STANDBY, "relevo doctor-node --periodic", check=False) == "", 60, 1)
+    wait_until("the periodic checks run", lambda: shell(lab, STANDBY, "echo {} | relevo host-operation periodic-checks >/dev/null", check=False) == "", 60, 1)
 
 
 def evidence(lab: Lab) -> None:

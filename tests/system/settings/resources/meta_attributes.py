@@ -191,7 +191,7 @@ def the_periodic_checks_attempt_a_due_trial(cluster: Cluster) -> None:
     cluster.apply(*cluster.resource("web", on=N1))
     for interval, is_attempted in (("0", False), ("24h", True)):
         cluster.apply(f"resource meta web relevo-trial-interval={interval}")
-        status = cluster.run("crm_resource --wait; relevo doctor-node --periodic; relevo status failover", N2)
+        status = cluster.run("crm_resource --wait; echo {} | relevo host-operation periodic-checks; relevo status failover", N2)
         expect_equal("has no result" in status, is_attempted, f"the attempt with the interval {interval}")
 
 
