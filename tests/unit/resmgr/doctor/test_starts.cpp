@@ -3,6 +3,7 @@
 
 #include "common/message/codes/change.hpp"
 #include "common/message/codes/event.hpp"
+#include "resmgr/doctor/file_comments.hpp"
 #include "resmgr/doctor/local_mounts.hpp"
 #include "resmgr/doctor/start_history.hpp"
 #include "resmgr/takeover/start_rules.hpp"
@@ -12,6 +13,16 @@ namespace {
 
 using takeover::StartEvidence;
 using takeover::StartState;
+
+TEST_CASE("configuration files that differ only in comments have the same settings") {
+  const std::string plain = "listen 80;\n  root /srv;\n";
+  for (const auto* text : {"# a\nlisten 80;\n\n  ; b\n  root /srv;  \n// c", "listen 80; #a\n  root /srv;\t# it's b\n",
+                           "listen 80; // a\n  root /srv;"})
+    CHECK(without_comments(text) == plain);
+  for (const std::string line : {"#!/bin/sh", "#include <base>", "color #fff", "key 'a # b'", R"(key "a \" # b")",
+                                 "url http://a/#b", "//server/share /mnt", ";;"})
+    CHECK(without_comments(line) == line + "\n");
+}
 
 TEST_CASE("a failed trial is a defect only if the same trial has passed before or elsewhere") {
   StartEvidence here, elsewhere;
