@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "cli/session/attribute_writers.hpp"
 #include "cli/session/move_advice.hpp"
 #include "cli/session/move_outcome.hpp"
 #include "common/message/codes/move_refusal.hpp"
@@ -21,6 +22,19 @@ UserMessage move_not_stable_error(const Move& move, const MoveOutcome& outcome, 
   if (!advice.moves_primary) why = msg::move_refusal::with_alternative(why, move_command(move, true));
   return outcome.next_node.empty() ? msg::session::move_would_stop(move.resource, why)
                                    : msg::session::move_would_return(move.resource, outcome.next_node, why);
+}
+
+/// Returns the primitives that depend on an attribute whose next value is not known, and that the changes may write.
+std::set<std::string> readers_of_written_attributes(const cib::Document& document, const forecast::Effects& effects) {
+  std::set<std::string> acting, attributes, readers;
+  for (const auto& [attribute, resources] : effects.outcome.open_rules) attributes.insert(attribute);
+  if (attributes.empty()) return {};
+  for (const auto& change : effects.changes) acting.emplace(model::primitive_id(change.resource));
+  for (const auto& attribute : attributes_written_by(document, acting, attributes)) {
+    const auto& resources = effects.outcome.open_rules.at(attribute);
+    readers.insert(resources.begin(), resources.end());
+  }
+  return readers;
 }
 
 }  // namespace
@@ -41,11 +55,11 @@ Result<std::vector<std::string>> others_affected(const cib::Document& document,
         std::ranges::none_of(change.parents, is_named))
       others.insert(change.resource);
   }
-  // A rule on an attribute whose next value is not known could stop any active resource that depends on it.
-  if (const auto& open = effects->outcome.open_rules; !open.empty())
+  // A rule on such an attribute could stop any active resource that depends on it.
+  if (const auto readers = readers_of_written_attributes(document, *effects); !readers.empty())
     for (const auto& instance : forecast::active_instances(scheduler::read_cluster_state(document, conditions.now.at)))
       if (!is_named(instance.primitive) && std::ranges::none_of(instance.parents, is_named) &&
-          std::ranges::any_of(open, [&](const auto& rule) { return rule.second.contains(instance.primitive); }))
+          readers.contains(instance.primitive))
         others.insert(instance.name);
   return std::vector(others.begin(), others.end());
 }
