@@ -142,4 +142,22 @@ Result<Effects> effects_of(const cib::Document& before, const cib::Document& aft
   return effects;
 }
 
+Result<Effects> effects_in_sequence(const cib::Document& document,
+                                    const std::vector<std::vector<cib::Operation>>& edits,
+                                    const Conditions& conditions) {
+  if (edits.empty()) return effects_of(document, document, conditions);
+  Effects all{{}, {}, {document.clone()}};
+  for (const auto& operations : edits) {
+    const auto changed = cib::apply(all.outcome.document, {operations, "", "", "", conditions.now.at});
+    if (!changed) return pass(changed.error());
+    auto step = effects_of(all.outcome.document, changed->document, conditions);
+    if (!step) return pass(step.error());
+    all.changes.insert(all.changes.end(), step->changes.begin(), step->changes.end());
+    for (const auto& warning : step->warnings)
+      if (std::ranges::count(all.warnings, warning) == 0) all.warnings.push_back(warning);
+    all.outcome = std::move(step->outcome);
+  }
+  return all;
+}
+
 }  // namespace relevo::forecast

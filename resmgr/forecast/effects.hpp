@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "resmgr/cib/apply.hpp"
 #include "resmgr/forecast/forecast.hpp"
 
 namespace relevo::forecast {
@@ -34,5 +35,11 @@ struct Effects {
 /// Compares the forecast for `after` and the events with that for `before`. Both have the same membership.
 Result<Effects> effects_of(const cib::Document& before, const cib::Document& after, const Conditions& conditions,
                            const std::vector<SimulatedEvent>& events = {});
+
+/// Forecasts the edits of a procedure. Each is applied when the cluster is idle after the one before.
+/// The result has the changes of all edits in their order, each warning once, and the last outcome.
+Result<Effects> effects_in_sequence(const cib::Document& document,
+                                    const std::vector<std::vector<cib::Operation>>& edits,
+                                    const Conditions& conditions);
 
 }  // namespace relevo::forecast

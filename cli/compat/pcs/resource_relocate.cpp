@@ -7,6 +7,7 @@
 
 #include "cli/admin/resource/run_procedure.hpp"
 #include "cli/compat/pcs/manual.hpp"
+#include "cli/session/sequence_plan.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/xml/tree.hpp"
@@ -84,7 +85,8 @@ Status run(Session& session, const Arguments& arguments) {
   auto steps = procedure::relocate(*list);
   if (arguments.plan) {
     const auto edits = steps.planned_edits(session.document(), io::local_now());
-    return edits ? session.commit(edits->temporary, arguments) : pass(edits.error());
+    if (!edits) return pass(edits.error());
+    return session::print_sequence_plan(session, {edits->temporary, edits->final}, arguments.client);
   }
   const auto after_commit = [&](const procedure::Step& step) {
     if (step.stage != procedure::Step::Stage::temporary_edit) return;

@@ -15,6 +15,7 @@
 #include "common/message/codes/api.hpp"
 #include "common/message/codes/forecast.hpp"
 #include "common/message/codes/http_api.hpp"
+#include "common/message/codes/prediction.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/node_membership.hpp"
 #include "resmgr/edit/lookup.hpp"
@@ -123,6 +124,25 @@ bool is_in_effect(const ChangeRequest& request, const cib::Document& before, con
   return events::fingerprint(before) == events::fingerprint(after);
 }
 
+/// Returns the warnings for the second step of a restart or a move, which begins with the result of `first`.
+/// `actions` has only the first step. A client can assume that a restart starts each resource where it has stopped.
+Result<std::vector<UserMessage>> second_step_warnings(const ChangeRequest& request, const PlannedChange& planned,
+                                                      const forecast::Effects& first,
+                                                      const forecast::Conditions& conditions) {
+  if (request.action != "restart" && request.action != "move") return std::vector<UserMessage>();
+  auto second = forecast::effects_in_sequence(first.outcome.document, {planned.final_operations}, conditions);
+  if (!second) return pass(second.error());
+  std::erase_if(second->warnings, [&](const auto& one) { return std::ranges::count(first.warnings, one) > 0; });
+  for (const auto& change : second->changes) {
+    const bool is_return = !change.is_blocked && std::ranges::any_of(first.changes, [&](const Change& earlier) {
+      return earlier.to.empty() && earlier.from == change.to &&
+             model::primitive_id(earlier.resource) == model::primitive_id(change.resource);
+    });
+    if (!is_return) second->warnings.push_back(msg::prediction::later_action(status::change_message(change)));
+  }
+  return std::move(second->warnings);
+}
+
 }  // namespace
 
 Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& document, const PlannedChange& planned,
@@ -196,6 +216,9 @@ Result<Preview> preview_of(const ChangeRequest& request, const cib::Document& do
     warnings.push_back(warning("uncertified", {{"address", one}}, msg::api::warning_address_not_in_certificate(one)));
   for (const auto& message : planned.warnings)
     warnings.push_back(warning("said", {{"text", index.add(message)}}, message));
+  const auto later = second_step_warnings(request, planned, *moves, conditions);
+  if (!later) return pass(later.error());
+  for (const auto& message : *later) warnings.push_back(warning("said", {{"text", index.add(message)}}, message));
   const auto confirm_name =
       stops_service || is_fence(request) ? planned.node.substr(0, planned.node.find('.')) : std::string();
   preview.digest = model::md5_hex(digest_input);

@@ -89,6 +89,20 @@ Names nodes_of(const Forecast& forecast, const std::string& resource = "a") {
 const Settings with_fencing{{"stonith-enabled", "true"}};
 const Settings with_watchdog{{"stonith-enabled", "true"}, {"have-watchdog", "true"}};
 
+TEST_CASE("each edit of a sequence is forecast from the result of the one before") {
+  const TestCluster cluster(2, service("a"));
+  const std::string ban = R"(<rsc_location id="ban" rsc="a" node="n1" score="-INFINITY"/>)";
+  const auto effects =
+      effects_in_sequence(cluster.document,
+                          {{{cib::Verb::create, "constraints", ban}}, {{cib::Verb::remove, "constraints", ban}}},
+                          cluster.conditions)
+          .value();
+  REQUIRE(effects.changes.size() == 2);
+  CHECK(effects.changes[0].to == "n2");
+  CHECK(effects.changes[1].to == "n1");
+  CHECK(effects.outcome.running.at("a").active == Names{"n1"});
+}
+
 TEST_CASE("forecast: the loss of a second node out of three stops every resource") {
   const auto kind = GENERATE(EventKind::stop, EventKind::kill, EventKind::fence);
   const auto* policy = GENERATE("stop", "demote", "suicide");

@@ -232,6 +232,16 @@ TEST_CASE("change request: a move removes its temporary constraint, and is rejec
   CHECK(refused.error().message.find("Nothing was changed") != std::string::npos);
 }
 
+TEST_CASE("change request: the preview of a restart warns if the resource starts on another node", "[hostd_page]") {
+  const auto warns = [](const char* node) {
+    const auto preference = fmt::format(R"(<rsc_location id="p" rsc="web" node="{}.example.com" score="1"/>)", node);
+    const auto restart = planned({{"do", "restart"}, {"resource", "web"}}, test::cluster(preference)).value();
+    return restart.preview.body["said"].dump().find("prediction.later_action") != std::string::npos;
+  };
+  CHECK_FALSE(warns("nodo1"));
+  CHECK(warns("nodo2"));
+}
+
 TEST_CASE("change request: the preview warns if a new constraint contradicts an existing one", "[hostd_page]") {
   const auto said = [](const json& order, const char* constraint) {
     const auto document = test::cluster(constraint);
