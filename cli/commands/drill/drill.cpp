@@ -65,6 +65,7 @@ void print_plan(const Request& request, const Plan& plan) {
   say("  2. Measure the gap {}.",
       request.probe.empty() ? "from the event history" : "with a probe from " + plan.observer);
   say("  3. Move {} back to {}.", request.resource, plan.source);
+  for (const auto& effect : plan.return_effects) say("       {}", effect);
   say("Warning: the drill interrupts {} twice.", request.resource);
   if (!request.probe.empty() && plan.observer == plan.target) print_warning(msg::drill::probe_on_target(plan.target));
 }

@@ -19,17 +19,18 @@ NodeScore ban(const std::string& node) { return {node, "-INFINITY"}; }
 struct StepOutcome {
   std::string node;
   std::vector<forecast::Position> positions;
+  cib::Document document;
 };
 
 Result<StepOutcome> outcome_of(const cib::Document& document, const Plan& plan, const NodeScores& scores, LocalTime now,
-                               bool loses_source = false) {
+                               std::optional<forecast::EventKind> source_event = {}) {
   auto changed = cib::apply(document, {plan.constraints.replace(document, scores, now.at), "", "", "", now.at});
   if (!changed) return pass(changed.error());
   std::vector<forecast::SimulatedEvent> events;
-  if (loses_source) events.push_back({forecast::EventKind::fence, plan.source});
+  if (source_event) events.push_back({*source_event, plan.source});
   auto conditions = plan.conditions;
   conditions.now = now;
-  const auto stable = forecast::predict(changed->document, conditions, events);
+  auto stable = forecast::predict(changed->document, conditions, events);
   if (!stable) return pass(stable.error());
   // A drill must not run into a failure that is already known.
   const auto failure = std::ranges::find_if(stable->defects, &forecast::Defect::start_fails);
@@ -38,7 +39,37 @@ Result<StepOutcome> outcome_of(const cib::Document& document, const Plan& plan, 
     return fail(forecast::warnings_of(*stable).front());
   const auto view = status::build(stable->document, {}, now);
   if (!view) return pass(view.error());
-  return StepOutcome{node_of(*view, plan), stable->positions};
+  return StepOutcome{node_of(*view, plan), stable->positions, std::move(stable->document)};
+}
+
+void add_effects(const std::vector<forecast::Position>& before, const std::vector<forecast::Position>& after,
+                 std::vector<std::string>& effects) {
+  for (const auto& one : before)
+    if (const auto next = std::ranges::find(after, one.resource, &forecast::Position::resource);
+        next != after.end() && *next != one)
+      effects.push_back(fmt::format("{}: {} -> {}", one.resource, one.state, next->state));
+}
+
+/// Follows Runner::restore() from the result of the failover. The list ends at a step that the forecast cannot
+/// complete, such as the promotion of an instance that has no promotion score yet. The drill waits for such a step.
+std::vector<std::string> forecast_return(StepOutcome state, const Plan& plan, Kind kind, LocalTime now) {
+  std::vector<std::string> effects;
+  const auto advance = [&](Result<StepOutcome> next) {
+    if (!next) return false;
+    add_effects(state.positions, next->positions, effects);
+    state = std::move(*next);
+    return true;
+  };
+  // The fenced node rejoins. The cleanup of a failure ends the ban, which depends on the fail count.
+  if (kind == Kind::fence && !advance(outcome_of(state.document, plan, plan.scores, now, forecast::EventKind::start)))
+    return effects;
+  if (kind == Kind::fail &&
+      !advance(outcome_of(state.document, plan, {plan.scores.begin() + 1, plan.scores.end()}, now)))
+    return effects;
+  const auto scores = scores_for_move(state.document, plan, plan.target, plan.source, now);
+  if (scores && advance(outcome_of(state.document, plan, *scores, now)))
+    advance(outcome_of(state.document, plan, {}, now));
+  return effects;
 }
 
 Status find_source(const pugi::xml_node& resource, const status::ClusterView& view, Plan& plan) {
@@ -97,12 +128,13 @@ Status choose_target(const cib::Document& document, const status::ClusterView& v
   const bool is_fence = request.kind == Kind::fence;
   // The score 0 has no effect. Its constraint only marks the drill as being in progress.
   plan.scores = {is_fence ? NodeScore{plan.source, "0"} : ban(plan.source)};
-  auto result = outcome_of(document, plan, plan.scores, now, is_fence);
+  const auto event = is_fence ? std::optional(forecast::EventKind::fence) : std::nullopt;
+  auto result = outcome_of(document, plan, plan.scores, now, event);
   if (result && !request.to.empty() && result->node != request.to) {
     // A preference would move the resource before the fault, and would open a node of an opt-in cluster to it.
     for (const auto& node : view.nodes)
       if (node.name != plan.source && node.name != request.to) plan.scores.push_back(ban(node.name));
-    result = outcome_of(document, plan, plan.scores, now, is_fence);
+    result = outcome_of(document, plan, plan.scores, now, event);
     if (result && result->node != request.to) return fail(msg::drill::target_unusable(request.resource, request.to));
   }
   if (!result) return pass(result.error());
@@ -115,10 +147,8 @@ Status choose_target(const cib::Document& document, const status::ClusterView& v
     result = outcome_of(document, plan, plan.scores, now);
     if (!result) return pass(result.error());
   }
-  for (const auto& before : forecast::positions(document, now))
-    if (const auto after = std::ranges::find(result->positions, before.resource, &forecast::Position::resource);
-        after != result->positions.end() && *after != before)
-      plan.effects.push_back(fmt::format("{}: {} -> {}", before.resource, before.state, after->state));
+  add_effects(forecast::positions(document, now), result->positions, plan.effects);
+  plan.return_effects = forecast_return(std::move(*result), plan, request.kind, now);
   return {};
 }
 

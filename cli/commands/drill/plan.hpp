@@ -35,9 +35,10 @@ struct Plan {
   std::string observer;  ///< runs the probe; the target, if the cluster has no third node
   std::set<std::string> primitives;
   NodeScores scores;
-  std::string failing_primitive;         ///< for Kind::fail
-  std::int64_t monitor_interval_ms = 0;  ///< of `failing_primitive`
-  std::vector<std::string> effects;      ///< one line for each resource that would move or stop
+  std::string failing_primitive;            ///< for Kind::fail
+  std::int64_t monitor_interval_ms = 0;     ///< of `failing_primitive`
+  std::vector<std::string> effects;         ///< one line for each resource that would move or stop
+  std::vector<std::string> return_effects;  ///< the same for the steps that follow the failover
 };
 
 /// The faults that the drill causes itself.

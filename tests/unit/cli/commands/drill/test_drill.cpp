@@ -34,6 +34,22 @@ TEST_CASE("a move bans the source only if a preference is not enough") {
   CHECK(plan_for(at_rest(small_cib(dummy("web"), location("n1", "INFINITY")))).value().scores.size() == 2);
 }
 
+TEST_CASE("the plan of a drill forecasts the return from the result of the failover") {
+  using Lines = std::vector<std::string>;
+  const auto kind = GENERATE(Kind::move, Kind::fail);
+  const auto web = dummy("web", R"(<operations><op id="m" name="monitor" interval="10s"/></operations>)");
+  const auto sticky =
+      dummy("db", R"(<meta_attributes id="db-meta">)"
+                  R"(<nvpair id="db-sticky" name="resource-stickiness" value="100"/></meta_attributes>)");
+  // `db` leaves n2 to avoid `web`, and must leave n1 again when `web` returns.
+  const auto apart = R"(<rsc_colocation id="apart" rsc="db" with-rsc="web" score="-INFINITY"/>)";
+  const auto plan =
+      plan_for(at_rest(small_cib(web + sticky, location("n1", "500") + apart)), {.resource = "web", .kind = kind})
+          .value();
+  CHECK(plan.effects == Lines{"web: Started n1 -> Started n2", "db: Started n2 -> Started n1"});
+  CHECK(plan.return_effects == Lines{"web: Started n2 -> Started n1", "db: Started n1 -> Started n2"});
+}
+
 TEST_CASE("the constraints of a dead drill exclude other drills until they expire, and then have no effect") {
   const auto before = at_rest(small_cib(dummy("web"), location("n1", "INFINITY")));
   const auto plan = plan_for(before).value();
