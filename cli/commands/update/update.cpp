@@ -8,6 +8,7 @@
 #include "cli/commands/update/local_state.hpp"
 #include "cli/commands/update/node.hpp"
 #include "cli/hostd/core/identity.hpp"
+#include "cli/plans/update/preview.hpp"
 #include "cli/plans/update/step.hpp"
 #include "cli/session/plan_footer.hpp"
 #include "cli/support/interrupt.hpp"
@@ -134,14 +135,15 @@ Status start(const Arguments& args, const Result<session::Session>& session, Rep
     run.nodes[name] = {};
   }
   if (hostd::names_in(run.nodes) != hostd::names_in(cluster.nodes)) return fail(msg::update::nodes_changed());
+  const auto nodes = preview_update(session->document(), session->conditions(), run);
+  if (!nodes) return fail(msg::update::not_started(nodes.error().reason));
   Strings lines;
-  for (const auto& name : update_order(run, cluster)) {
-    const auto assessment = cluster.assess(name, run.reboot != Reboot::never);
-    if (!assessment.refusal.empty()) return fail(msg::update::not_started(assessment.refusal));
-    if (args.has("plan")) std::ranges::for_each(assessment.warnings, print_warning);
-    lines.push_back(fmt::format("  {}. {}: moves {}{}", lines.size() + 1, name,
-                                assessment.moves.empty() ? "nothing" : join(assessment.moves, ", "),
-                                cluster.nodes.at(name).is_standby ? ", and stays in standby" : ""));
+  for (const auto& one : *nodes) {
+    if (args.has("plan")) std::ranges::for_each(one.warnings, print_warning);
+    lines.push_back(fmt::format(
+        "  {}. {}: moves {}{}{}", lines.size() + 1, one.node, one.moves.empty() ? "nothing" : join(one.moves, ", "),
+        one.stays_in_standby ? ", and stays in standby" : "",
+        one.returns.empty() ? "" : "\n     After its update: moves " + join(one.returns, ", ")));
   }
   say("Update order (reboot: {}):\n{}", reboot_names.at(static_cast<std::size_t>(run.reboot)), join(lines, "\n"));
   if (!args.has("plan")) return launch(run, reports);

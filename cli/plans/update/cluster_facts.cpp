@@ -29,15 +29,12 @@ Assessment assess_drain(const cib::Document& document, const forecast::Condition
   for (const auto& defect : outcome->defects)
     if (is_blocked(known.find(defect.resource, defect.node)))
       return {msg::update::target_blocked(node, defect.resource, defect.node, defect.reason)};
-  Assessment out{.warnings = forecast::warnings_of(*outcome)};
   for (const auto& [id, before] : running) {
-    const auto role = before.promoted.empty() ? &forecast::Locations::active : &forecast::Locations::promoted;
     const auto after = outcome->running.find(id);
     if (after == outcome->running.end()) return {msg::update::would_stop(node, id)};
-    if ((after->second.*role).empty()) return {msg::update::would_demote(node, id)};
-    for (const auto& target : after->second.*role)
-      if (!(before.*role).contains(target)) out.moves.push_back(fmt::format("{} to {}", id, target));
+    if (!before.promoted.empty() && after->second.promoted.empty()) return {msg::update::would_demote(node, id)};
   }
+  Assessment out{.warnings = forecast::warnings_of(*outcome), .moves = moves_between(running, outcome->running)};
   // Readiness is about the loss of the node, which can also be blocked by fencing. A clean shutdown needs no fencing.
   for (const auto& one : forecast::assess(document, conditions))
     if (one.node == node && one.verdict != takeover::Verdict::ready)
@@ -81,14 +78,32 @@ void read_nodes(const scheduler::ClusterState& cluster, const forecast::KnownDef
 
 }  // namespace
 
+forecast::Running only_services(forecast::Running running, const Services& services) {
+  // With two nodes, a fence device that avoids its own target stops during every drain.
+  std::erase_if(running, [&](const auto& one) {
+    return !services.contains(one.first) || services.at(one.first).is_fence_device;
+  });
+  return running;
+}
+
+Strings moves_between(const forecast::Running& before, const forecast::Running& after) {
+  Strings moves;
+  for (const auto& [id, from] : before) {
+    const auto role = from.promoted.empty() ? &forecast::Locations::active : &forecast::Locations::promoted;
+    const auto to = after.find(id);
+    // A further instance of a clone is not a move.
+    if (to == after.end() || std::ranges::includes(to->second.*role, from.*role)) continue;
+    for (const auto& target : to->second.*role)
+      if (!(from.*role).contains(target)) moves.push_back(fmt::format("{} to {}", id, target));
+  }
+  return moves;
+}
+
 ClusterFacts read_facts(const cib::Document& document, const forecast::Conditions& conditions) {
   const auto cluster = scheduler::read_cluster_state(document, conditions.now.at, conditions.now.utc_offset);
   auto running = forecast::running_in(cluster);
   ClusterFacts facts{.services = read_services(cluster, running)};
-  // With two nodes, a fence device that avoids its own target stops during every drain.
-  std::erase_if(running, [&](const auto& one) {
-    return !facts.services.contains(one.first) || facts.services.at(one.first).is_fence_device;
-  });
+  running = only_services(std::move(running), facts.services);
   read_nodes(cluster, forecast::KnownDefects(document, conditions.now), running, facts);
   for (const auto& instance : forecast::active_instances(cluster)) {
     if (facts.nodes.contains(instance.host)) facts.nodes[instance.host].is_empty = false;

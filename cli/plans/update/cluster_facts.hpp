@@ -6,6 +6,7 @@
 #include "cli/plans/update/run.hpp"
 #include "resmgr/cib/document.hpp"
 #include "resmgr/forecast/conditions.hpp"
+#include "resmgr/forecast/positions.hpp"
 
 namespace relevo::cli::update {
 
@@ -33,6 +34,12 @@ struct ClusterFacts {
   std::function<Assessment(const std::string& node, bool stops)> assess{};
   UserMessage witness_problem{};  ///< set while the cluster has a witness that one of the nodes could not claim
 };
+
+/// Returns `running` without the fence devices, and without the primitives that `services` lacks.
+[[nodiscard]] forecast::Running only_services(forecast::Running running, const Services& services);
+
+/// Returns the moves of the primitives in `before`, such as `web to node2`. Of a promoted one, only that role counts.
+[[nodiscard]] Strings moves_between(const forecast::Running& before, const forecast::Running& after);
 
 /// Reads the facts. `document` must outlive the result.
 [[nodiscard]] ClusterFacts read_facts(const cib::Document& document, const forecast::Conditions& conditions);
