@@ -39,7 +39,7 @@ void Controller::Impl::on(ClientRequest&& input, Turn& turn) {
   if (auto* attribute = std::get_if<AttributeRequest>(&input.request))
     choose_visibility(*attribute, replica, own_attributes);
   if (auto ok = check_text(input.request); !ok) return turn.reply(connection, id, ok.error());
-  // Rule P12 in docs/internals/safety.md. A member of the previous release would apply such an edit once it is ordered.
+  // Rule P12 in docs/internals/safety.md. The sender refuses at once, and all members check again after the ordering.
   if (auto ok = sync.is_synced() ? replica.check_unclean_nodes_kept(input.request) : Status{}; !ok)
     return turn.reply(connection, id, ok.error());
   const auto command = [&](CommandQueue::Body body) { commands.submit(connection, id, std::move(body), turn.now); };

@@ -20,14 +20,12 @@ namespace {
 
 constexpr std::size_t default_node_limit = 8;
 constexpr std::size_t default_address_limit = 256;
-/// A node below this level runs a process for each operation of an address.
-constexpr std::uint8_t address_batch_level = 5;
 
-transition::Limits limits_of(const scheduler::Pace& pace, std::uint8_t level) {
+transition::Limits limits_of(const scheduler::Pace& pace) {
   transition::Limits limits;
   limits.batch_limit = pace.batch_limit > 0 ? static_cast<std::size_t>(pace.batch_limit) : 0;
   limits.node_limit = pace.node_action_limit > 0 ? static_cast<std::size_t>(pace.node_action_limit) : default_node_limit;
-  if (pace.node_action_limit <= 0 && level >= address_batch_level) limits.address_limit = default_address_limit;
+  if (pace.node_action_limit <= 0) limits.address_limit = default_address_limit;
   if (pace.migration_limit >= 0) limits.migration_limit = static_cast<std::size_t>(pace.migration_limit);
   limits.cluster_delay = pace.cluster_delay;
   return limits;
@@ -421,7 +419,7 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
   }
   constexpr std::chrono::milliseconds longest = std::chrono::days(365);  // an Instant ends after 292
   recheck_ = next_look.count() > 0 ? std::optional(now + std::min(next_look, longest)) : std::nullopt;
-  const auto limits = limits_of(plan.pace, replica.level());
+  const auto limits = limits_of(plan.pace);
   engine_.set_plan(std::move(plan), limits, nothing_happened);
 }
 

@@ -60,7 +60,7 @@ void FenceJob::on_departure(const std::string& node, Instant now) {
 void FenceJob::send_verdicts(const Replica& replica, const std::string& boot, std::vector<Message>& messages) {
   DeviceVerdicts message;
   for (auto& [use, is_trusted] : job_.take_findings()) {
-    // While a member of the previous release is in sync, the CIB does not show the distrust to the job.
+    // The job may have begun before the CIB showed the distrust.
     if (is_trusted && !is_test_ && std::ranges::count(replica.device_trust().distrusted(), use) > 0) continue;
     // Without a boot ID, this success would only erase the one by which an earlier success can be refuted.
     if (is_trusted && !is_test_ && boot.empty()) continue;

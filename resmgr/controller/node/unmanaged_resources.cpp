@@ -13,7 +13,7 @@ namespace relevo::controller {
 namespace {
 
 /// With fencing, the resources of a lost node wait for its fence, whether they are managed or not.
-bool needs_list(const Replica& replica) { return !replica.is_fencing_enabled() && replica.level() >= recovery_level; }
+bool needs_list(const Replica& replica) { return !replica.is_fencing_enabled(); }
 
 }  // namespace
 

@@ -75,9 +75,7 @@ void NodeTable::mark_absent(SharedCib& cib, NodeId node, Standing standing) cons
   auto& document = cib.document();
   const auto uuid = uuid_of(cib, node);
   // The node keeps these resources running, even if they are managed again later.
-  const auto unmanaged = level() >= recovery_level
-                             ? attributes::transient(document, uuid, model::unmanaged_resources_attribute)
-                             : std::nullopt;
+  const auto unmanaged = attributes::transient(document, uuid, model::unmanaged_resources_attribute);
   // Once the node is absent, a missing history means that an administrator has confirmed the stop.
   if (unmanaged && standing_of(cib, node) == Standing::member)
     record_missing_histories(document, cib.history().node(uuid), uuid, *unmanaged);

@@ -10,6 +10,7 @@
 #include "resmgr/controller/replica/erased_history.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
+#include "resmgr/history/resource_state.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
@@ -91,21 +92,20 @@ void clean_node(NodeId node, const NamedResource& named, bool refresh, SharedCib
     // Rule P8. A start or a promote may be queued behind a probe. Without the pending entry, the result of that probe
     // would let the resource start on another node. The operation's own result replaces the new probe.
     if (const auto last = history.find(uuid, resource).last();
-        is_member && nodes.level() >= recovery_level && last.is_pending() && last.task() != "monitor") {
+        is_member && last.is_pending() && last.task() != "monitor") {
       forget_failures(document, uuid, resource);
       forget_failed_recurring(history, uuid, resource);
       forget_last_failure(history, uuid, resource);
       cleaned.items.push_back({resource, nodes.name_of(node)});
       continue;
     }
-    if (const auto entries = history.find(uuid, resource);
-        !entries.last() || may_be_active_at(nodes.level(), entries)) {
+    if (const auto entries = history.find(uuid, resource); !entries.last() || op_history::may_be_active(entries)) {
       // A cleanup of a failed stop is the way to repeat that stop, which a node that is leaving still needs.
       if (may_leave && entries.last().task() != "stop") continue;
       if (awaits_unfencing) attributes::set_transient(document, uuid, model::unknown_resources_attribute, "true");
       has_erased_active = true;
     }
-    if (is_member) erased.add(nodes.level(), history.find(uuid, resource));
+    if (is_member) erased.add(history.find(uuid, resource));
     forget_resource(history, uuid, resource);
     forget_failures(document, uuid, resource);
     cleaned.items.push_back({resource, nodes.name_of(node)});
@@ -122,7 +122,7 @@ Answer clean_up(const CleanupRequest& request, SharedCib& cib, const NodeTable& 
   const auto node = nodes.node_of(request.node);
   if (!request.node.empty() && !node) return Error{msg::controller::unknown_node(request.node), ErrorKind::not_found};
   // Rule P12. The history of an unclean node says which resources wait for its fence.
-  if (node && nodes.level() >= recovery_level && nodes.is_unclean(cib, *node))
+  if (node && nodes.is_unclean(cib, *node))
     return Error{msg::controller::node_is_unclean(request.node), ErrorKind::invalid};
   const NamedResource named(cib.document(), request.resource);
   Cleaned cleaned;

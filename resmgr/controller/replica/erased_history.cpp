@@ -17,9 +17,9 @@ namespace relevo::controller {
 namespace {
 
 /// A probe that is pending or has failed proves nothing, because a node without storage access often has one.
-bool proves_stop(std::uint8_t level, op_history::ResourceEntries entries) {
+bool proves_stop(op_history::ResourceEntries entries) {
   const auto last = entries.last();
-  if (!last || may_be_active_at(level, entries)) return false;
+  if (!last || op_history::may_be_active(entries)) return false;
   const auto rc = last.rc();
   return last.task() != "monitor" ||
          (!last.is_pending() && (rc == model::ocf_not_running || rc == model::ocf_not_installed));
@@ -34,9 +34,9 @@ void add_to_list(cib::Document& cib, std::string_view uuid, std::string_view att
 
 }  // namespace
 
-void ErasedHistory::add(std::uint8_t level, op_history::ResourceEntries entries) {
+void ErasedHistory::add(op_history::ResourceEntries entries) {
   const auto word = fmt::format(" {}", entries.id());
-  if (!proves_stop(level, entries)) resources_ += word;
+  if (!proves_stop(entries)) resources_ += word;
   for (const auto entry : entries.entries())
     if (entry.exit_reason() == model::automatic_unfencing_reason) unfencing_devices_ += word;
 }

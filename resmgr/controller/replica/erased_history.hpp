@@ -17,8 +17,8 @@ namespace relevo::controller {
 /// Collects the facts that one cleanup erases on one node.
 class ErasedHistory {
  public:
-  /// Examines the entries of a resource just before they are erased. `level` is the feature level of the cluster.
-  void add(std::uint8_t level, op_history::ResourceEntries entries);
+  /// Examines the entries of a resource just before they are erased.
+  void add(op_history::ResourceEntries entries);
   /// Adds the facts to the node's record.
   void store(cib::Document& cib, std::string_view uuid) const;
 

@@ -76,12 +76,6 @@ std::string cancelled_task(const executor::Operation& cancel) {
   return named != cancel.meta.end() ? named->second : "monitor";
 }
 
-bool may_be_active_at(std::uint8_t level, op_history::ResourceEntries entries) {
-  if (level < recovery_level && op_history::has_inconclusive_result(entries))
-    return op_history::may_have_arrived(entries);
-  return op_history::may_be_active(entries);
-}
-
 bool is_failure(const OperationResult& result) {
   if (result.status == OpStatus::pending || result.status == OpStatus::cancelled) return false;
   if (!is_recorded(result.operation.task)) return false;

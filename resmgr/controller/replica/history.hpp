@@ -28,8 +28,6 @@ inline constexpr std::string_view clear_failures_task = "clear_failcount", forge
 ///
 /// A promote or demote receives the configured parameters, but does not apply them. Its digest would hide a change.
 [[nodiscard]] bool keeps_parameters(std::string_view task, model::OpStatus status, int rc, std::string_view next_task);
-/// Returns op_history::may_be_active() as every member computes it at this feature level, also one of release 0.3.0.
-[[nodiscard]] bool may_be_active_at(std::uint8_t level, op_history::ResourceEntries entries);
 /// It ended, was not cancelled, and not as the transition expected.
 [[nodiscard]] bool is_failure(const executor::OperationResult& result);
 /// An operation that was asked for and has not ended.

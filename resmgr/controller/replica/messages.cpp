@@ -415,7 +415,7 @@ void put(Writer& out, const Details& m) {
   out.boolean(m.has_called_device);
   out.boolean(m.has_unknown_resources);
   put_unfencing_calls(out, m.unfencing_calls);
-  if (m.level >= recovery_level) put_verdicts(out, m.device_verdicts);
+  put_verdicts(out, m.device_verdicts);
 }
 Result<Message> get_details(Reader& in) {
   Details m;
@@ -439,7 +439,7 @@ Result<Message> get_details(Reader& in) {
   m.has_called_device = in.boolean();
   m.has_unknown_resources = in.boolean();
   m.unfencing_calls = get_unfencing_calls(in);
-  if (m.level >= recovery_level) m.device_verdicts = get_verdicts(in);
+  m.device_verdicts = get_verdicts(in);
   return m;
 }
 

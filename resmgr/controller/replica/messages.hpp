@@ -19,10 +19,7 @@ namespace relevo::controller {
 /// docs/internals/controller.md, "Two releases", lists what each level adds.
 inline constexpr std::uint8_t own_level = 6;
 /// The level of the previous release. This release never synchronizes with a member of a lower level.
-inline constexpr std::uint8_t oldest_level = 4;
-/// From this level on, the CIB shows distrusted fence devices, no edit erases an unclean node, and the shutdown locks of
-/// a node end after its return.
-inline constexpr std::uint8_t recovery_level = 5;
+inline constexpr std::uint8_t oldest_level = 5;
 
 /// A transient node attribute.
 struct AttributeValue {
@@ -46,7 +43,7 @@ struct Details {
   bool has_called_device = false;  ///< the sender's state has a dispatched fence, which must not be forgotten
   bool has_unknown_resources = false;  ///< the sender may run resources that its history does not show
   std::vector<AgedUnfencingCall> unfencing_calls{};  ///< those that the sender knows, on any node
-  std::vector<DeviceVerdict> device_verdicts{};      ///< from `recovery_level` on
+  std::vector<DeviceVerdict> device_verdicts{};
 };
 
 /// Writes the calls in the format of Details and of the restart state.

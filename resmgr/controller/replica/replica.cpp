@@ -190,8 +190,7 @@ void Replica::refresh_attributes() {
   if (const auto first = leader()) {
     const auto dc = uuid_of(first->node);
     changed = set_cib_attribute(cib_.document(), "dc-uuid", dc) || changed;
-    // A member of the previous release does not know the verdicts, and its CIB must stay the same as this one.
-    if (level() >= recovery_level && partition_.is_in_sync)
+    if (partition_.is_in_sync)
       changed = fencer::publish_distrust(cib_.document(), dc, device_trust_.distrusted()) || changed;
   }
   if (changed) cib_.touch();

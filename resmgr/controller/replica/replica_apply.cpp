@@ -17,6 +17,7 @@
 #include "resmgr/controller/replica/shutdown_locks.hpp"
 #include "resmgr/executor/core.hpp"
 #include "resmgr/history/entry_id.hpp"
+#include "resmgr/history/resource_state.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/text_validation.hpp"
 
@@ -76,9 +77,7 @@ Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
   auto applied = cib::try_change(cib(), change);
   if (!applied) return applied.error();
   // The sender has checked this too, but a node may have been lost since.
-  if (level() >= recovery_level)
-    if (auto kept = check_unclean_nodes_kept(applied->document, !cib::ignores_status(change)); !kept)
-      return kept.error();
+  if (auto kept = check_unclean_nodes_kept(applied->document, !cib::ignores_status(change)); !kept) return kept.error();
   const auto before = cib().version();
   configuration_changed = applied->configuration_changed;
   cib_.commit(change, std::move(*applied), partition_hash(ring().ring, partition_.together));
@@ -88,7 +87,7 @@ Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
     if (fences_.has_pending()) review_fences();
   }
   // An edit of the status must not end the distrust of a fence device.
-  if (level() >= recovery_level && !cib::ignores_status(change)) refresh_attributes();
+  if (!cib::ignores_status(change)) refresh_attributes();
   return cib().version();
 }
 
@@ -140,7 +139,7 @@ bool Replica::may_complete_migration(const std::string& target, const std::strin
 
 bool Replica::is_source_unknown(const std::string& source) const {
   const auto node = node_of(source);
-  return level() >= recovery_level && node && !nodes_.standing_of(cib_, *node) && is_unclean(*node);
+  return node && !nodes_.standing_of(cib_, *node) && is_unclean(*node);
 }
 
 bool Replica::accepts_migration(const std::string& target) const {
@@ -152,7 +151,7 @@ bool Replica::accepts_migration(const std::string& target) const {
 // pending entry would get it fenced.
 bool Replica::is_repeated_last_stop(const OpRequest& request, const std::string& uuid) {
   if (request.operation.task != "stop" || !is_shutting_down(*node_of(request.node))) return false;
-  return !may_be_active_at(level(), history().find(uuid, request.operation.resource));
+  return !op_history::may_be_active(history().find(uuid, request.operation.resource));
 }
 
 void Replica::write_down(const OpRequest& request, const std::string& uuid) {
@@ -169,7 +168,7 @@ void Replica::write_down(const OpRequest& request, const std::string& uuid) {
   } else if (!is_repeated_last_stop(request, uuid)) {
     // Rule P8. A pending probe must not hide a failed operation that may have left the resource active.
     if (const auto last = history().find(uuid, op.resource).last();
-        level() >= recovery_level && last && !last.is_pending() &&
+        last && !last.is_pending() &&
         outlasts_pending_probe(last.task(), last.rc().value_or(model::ocf_error), op))
       return;
     // The executor ends them without a result. The next plan must see that they have to be started again.
@@ -185,11 +184,11 @@ bool Replica::apply(const OpResult& message) {
   // A fenced node may still be reporting. Its history must stay empty, or its resources would not be recovered.
   if (!is_member(*node) && standing(cib(), uuid) == Standing::left) return false;
   record(history(), uuid, message.node, message.result);
-  update_shutdown_locks(history(), uuid, message.result, level());
+  update_shutdown_locks(history(), uuid, message.result);
   const auto& op = message.result.operation;
   // The entry of the canceled start had replaced that of the stop. Without either, an earlier failure or migration
   // would show the resource as active, and get a node fenced that is leaving.
-  if (level() >= recovery_level && op.task == "start" && message.result.status == model::OpStatus::cancelled)
+  if (op.task == "start" && message.result.status == model::OpStatus::cancelled)
     if (auto entries = history().find(uuid, op.resource); entries && !entries.last())
       entries.remove_if([](op_history::Entry) { return true; });
   if (op_history::is_migration_step(op.task) && message.result.status == model::OpStatus::cancelled) {
@@ -207,7 +206,7 @@ bool Replica::apply(const OpResult& message) {
     attributes::remove_transient(cib_.document(), uuid, arrival);
   // failure-timeout counts from the end of an operation. One that has hung for longer would otherwise be forgotten at
   // once, and its resource would never move. The result of a recurring operation has the time of its end already.
-  const bool adds_run_time = level() >= recovery_level && op.interval.count() == 0;
+  const bool adds_run_time = op.interval.count() == 0;
   const auto ran_for = adds_run_time ? message.result.exec_time : std::chrono::milliseconds(0);
   const bool counted = count_failure(cib_.document(), uuid, message.result, ran_for);
   cib_.touch();
@@ -236,7 +235,7 @@ bool Replica::apply(const Idle& idle) {
   // for good, for example the rest of a group whose first member has failed there.
   bool has_unlocked = false;
   for (const auto& member : seniority()) {
-    if (level() < recovery_level || is_shutting_down(member.node)) continue;
+    if (is_shutting_down(member.node)) continue;
     const auto uuid = uuid_of(member.node);
     for (const auto& [resource, time] : shutdown_locks(history(), uuid))
       has_unlocked = remove_shutdown_lock(history(), uuid, resource) || has_unlocked;

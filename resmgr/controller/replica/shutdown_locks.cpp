@@ -6,6 +6,7 @@
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/status.hpp"
+#include "resmgr/history/resource_state.hpp"
 #include "resmgr/model/agent_class.hpp"
 
 namespace relevo::controller {
@@ -13,21 +14,20 @@ namespace {
 
 constexpr const char* lock_attribute = "shutdown-lock";
 
-bool may_be_active_anywhere(HistoryView history, std::string_view resource, std::uint8_t level) {
+bool may_be_active_anywhere(HistoryView history, std::string_view resource) {
   const bool has_fencing = cib::bool_option(history.cib(), "stonith-enabled");
   for (const auto& state : history.cib().section("status").children("node_state")) {
     // Without fencing, a lost node keeps its history although its resources have been started elsewhere.
     const auto uuid = xml::attribute_or(state, "id");
     if (!has_fencing && standing(history.cib(), uuid) == Standing::lost) continue;
-    if (may_be_active_at(level, history.find(uuid, resource))) return true;
+    if (op_history::may_be_active(history.find(uuid, resource))) return true;
   }
   return false;
 }
 
 }  // namespace
 
-void update_shutdown_locks(HistoryView history, std::string_view uuid, const executor::OperationResult& result,
-                           std::uint8_t level) {
+void update_shutdown_locks(HistoryView history, std::string_view uuid, const executor::OperationResult& result) {
   const auto& op = result.operation;
   if (result.status == model::OpStatus::pending || result.status == model::OpStatus::cancelled) return;
   const auto& cib = history.cib();
@@ -40,8 +40,7 @@ void update_shutdown_locks(HistoryView history, std::string_view uuid, const exe
   const auto requested = attributes::transient(cib, uuid, "shutdown").value_or("0");
   if (requested == "0" || !cib::bool_option(cib, "shutdown-lock")) return;
   // A stop also follows a live migration or a failed probe. The resource then belongs to another node.
-  if (const auto entries = history.find(uuid, op.resource);
-      entries && !may_be_active_anywhere(history, op.resource, level))
+  if (const auto entries = history.find(uuid, op.resource); entries && !may_be_active_anywhere(history, op.resource))
     xml::set_attribute(entries.element(), lock_attribute, requested);
 }
 

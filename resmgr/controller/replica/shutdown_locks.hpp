@@ -13,9 +13,8 @@
 namespace relevo::controller {
 
 /// Locks a resource that has stopped on a node that is shutting down, or ends its locks when it has been started.
-/// The result must already be in the history. `level` is the feature level of the cluster.
-void update_shutdown_locks(HistoryView history, std::string_view uuid, const executor::OperationResult& result,
-                           std::uint8_t level);
+/// The result must already be in the history.
+void update_shutdown_locks(HistoryView history, std::string_view uuid, const executor::OperationResult& result);
 
 /// Returns the locks of a node, by resource.
 [[nodiscard]] std::map<std::string, std::string> shutdown_locks(HistoryView history, std::string_view uuid);

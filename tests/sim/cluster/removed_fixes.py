@@ -72,7 +72,7 @@ CASES = [
     Case("fence retries end", "--fencing", "controller/dc/leader_fence.cpp",
          {"failing.times < max_fence_attempts(replica.cib())": "failing.times < 3"}),
     Case("a shutdown lock outlasts the node's return", "--fencing", "controller/replica/replica_apply.cpp",
-         {"if (level() < recovery_level || is_shutting_down(member.node))": "if (true)"}),
+         {"if (is_shutting_down(member.node))": "if (true)"}),
     Case("a lost node's unmanaged resources are forgotten", "", "scheduler/holds/absent_nodes.cpp",
          {"cause == Cause::unmanaged && unmanaged.empty()": "cause == Cause::unmanaged"}),
     Case("a node leaves during a short outage", "--fencing", "controller/node/shutdown.cpp",
