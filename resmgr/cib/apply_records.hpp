@@ -9,6 +9,8 @@ namespace relevo::cib {
 
 /// The IDs of these sets and the names of their nvpairs start with this text.
 inline constexpr std::string_view apply_record_prefix = "relevo-apply-";
+/// The set with the owners of temporary settings (resmgr/temporary). With this prefix, release 0.4.0 also hides it.
+inline constexpr std::string_view temporary_records_id = "relevo-apply-temporary";
 
 /// Returns whether the element is one of these sets.
 [[nodiscard]] inline bool is_apply_record(const pugi::xml_node& element) {

@@ -27,6 +27,8 @@ Output Controller::step(Input input, Instant now, WallTime wall) {
 
 std::optional<Instant> Controller::next_deadline() const { return impl_->next_deadline(); }
 Snapshot Controller::snapshot() const { return impl_->snapshot(); }
+Snapshot Controller::summary() const { return impl_->summary(); }
+bool Controller::takes_only_attributes() const { return impl_->replica.takes_only_attributes(); }
 const cib::Document& Controller::document() const { return impl_->replica.cib(); }
 bool Controller::is_synced() const { return impl_->sync.is_synced(); }
 bool Controller::is_leader() const { return impl_->is_dc(); }
@@ -56,10 +58,16 @@ Duration Controller::earliest_takeover() const {
 }
 
 Snapshot Controller::Impl::snapshot() const {
+  auto s = summary();
+  add_cib(s, node_view(), own_attributes);
+  if (s.synced) s.holds = leader.holds(replica, is_dc(), pause.last_step());
+  return s;
+}
+
+Snapshot Controller::Impl::summary() const {
   const bool synced = sync.is_synced();
   const auto& offline_reason = sync.offline_reason();
   Snapshot s;
-  add_cib(s, node_view(), own_attributes);
   s.local_node = membership.name();
   if (const auto first = replica.leader(); synced && first) s.dc = replica.name_of(first->node);
   const bool is_old = !membership.is_connected() || (!synced && !offline_reason.empty());
@@ -70,7 +78,6 @@ Snapshot Controller::Impl::snapshot() const {
   s.synced = synced;
   s.idle = synced && replica.is_idle();
   s.fences = replica.fences().records();
-  if (synced) s.holds = leader.holds(replica, is_dc(), pause.last_step());
   if (synced) s.feature_level = replica.level();
   return s;
 }

@@ -39,6 +39,10 @@ class Controller {
 
   /// What a tool would be shown now.
   [[nodiscard]] Snapshot snapshot() const;
+  /// Like snapshot(), but without the CIB, the private attributes and the holds, which are slow to build.
+  [[nodiscard]] Snapshot summary() const;
+  /// Returns whether the partition accepts no other changes than those of node attributes and of agents.
+  [[nodiscard]] bool takes_only_attributes() const;
   /// Returns the CIB of this node without copying it. The reference is valid until the next step.
   [[nodiscard]] const cib::Document& document() const;
   /// Answers a health check for this node. It has no effect on later steps.

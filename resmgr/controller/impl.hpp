@@ -195,6 +195,7 @@ struct Controller::Impl {
   }
   void acknowledge_stored(Turn& turn) { commands.acknowledge_stored(disks, node_view(), turn); }
   [[nodiscard]] Snapshot snapshot() const;
+  [[nodiscard]] Snapshot summary() const;
 
   // ---- this process
   Settings settings;

@@ -107,10 +107,12 @@ struct AnswerWriter {
 
 }  // namespace
 
-Clients::Clients(io::Loop& loop, const io::Root& root, const controller::Controller& controller, OnInput on_input)
+Clients::Clients(io::Loop& loop, const io::Root& root, const controller::Controller& controller,
+                 TemporarySettings& temporary_settings, OnInput on_input)
     : loop_(loop),
       on_input_(std::move(on_input)),
       controller_(controller),
+      temporary_settings_(temporary_settings),
       history_path_(fmt::format("{}/{}", root.state_dir(), events::file_name)),
       requests_(loop, controller, callers_, std::bind_front(&Clients::serve, this)),
       late_timer_(loop),
@@ -169,6 +171,9 @@ bool Clients::serve(const ReceivedRequest& request, const Result<Caller>& caller
       query->second(*request.body, std::bind_front(&Clients::send_reply, this, request.connection, request.number));
     else
       reply(allowed.error());
+  } else if (op == "end_run") {
+    temporary_settings_.end_run(process_of(request.connection), number_of(*request.body, "run"));
+    reply(controller::Done{});
   } else if (op == "access") {
     const auto allowed = check_access_request(controller_.document(), caller->policy, *request.body);
     allowed ? reply(controller::Done{}) : reply(allowed.error());
@@ -200,9 +205,13 @@ void Clients::serve_history(const ReceivedRequest& request, const Caller& caller
 Status Clients::forward(const ReceivedRequest& request, const Caller& caller) {
   auto parsed = request_from(request, caller);
   if (!parsed) return pass(parsed.error());
+  auto* apply = std::get_if<controller::ApplyRequest>(&*parsed);
+  auto intent =
+      apply != nullptr ? temporary::take_intent(controller_.document(), apply->change.operations) : temporary::Intent{};
   if (caller.policy)
     if (auto allowed = authorize_request(controller_, *caller.policy, *parsed); !allowed) return allowed;
   const auto id = request.connection;
+  if (apply != nullptr) temporary_settings_.add_records(apply->change, std::move(intent), process_of(id));
   if (std::holds_alternative<controller::SubscribeRequest>(*parsed)) {
     subscribers_[id] = request.sender;
     if (flag_of(*request.body, "differences")) sent_cibs_[id] = nullptr;
@@ -211,6 +220,11 @@ Status Clients::forward(const ReceivedRequest& request, const Caller& caller) {
   }
   on_input_(controller::ClientRequest{id, request.number, std::move(*parsed)});
   return {};
+}
+
+pid_t Clients::process_of(ConnectionId id) const {
+  const auto found = connections_.find(id);
+  return found == connections_.end() ? 0 : found->second->peer().pid;
 }
 
 void Clients::answer(controller::Reply reply) {

@@ -13,6 +13,7 @@
 #include "common/io/root.hpp"
 #include "common/io/unix_socket.hpp"
 #include "resmgr/daemon/request_queue.hpp"
+#include "resmgr/daemon/temporary_settings.hpp"
 
 namespace relevo::resmgr {
 
@@ -20,7 +21,8 @@ class Clients {
  public:
   using OnInput = std::function<void(controller::Input)>;
 
-  Clients(io::Loop& loop, const io::Root& root, const controller::Controller& controller, OnInput on_input);
+  Clients(io::Loop& loop, const io::Root& root, const controller::Controller& controller,
+          TemporarySettings& temporary_settings, OnInput on_input);
   /// Errors: another daemon listens there, or the folder is not usable.
   Status listen(const std::string& path);
   /// Receives a request, and a function that takes the members of the reply.
@@ -43,6 +45,8 @@ class Clients {
   bool serve(const ReceivedRequest& request, const Result<Caller>& caller);
   void serve_history(const ReceivedRequest& request, const Caller& caller);
   Status forward(const ReceivedRequest& request, const Caller& caller);
+  /// Returns the process at the other end of a connection, or 0 if it is unknown.
+  [[nodiscard]] pid_t process_of(controller::ConnectionId id) const;
   void send_reply(controller::ConnectionId id, std::uint64_t number, nlohmann::json members);
   void disconnect(controller::ConnectionId id);
   void push_late();
@@ -55,6 +59,7 @@ class Clients {
   OnInput on_input_;
   std::map<std::string, Query> queries_;
   const controller::Controller& controller_;
+  TemporarySettings& temporary_settings_;
   std::string history_path_;
   bool is_reading_history_ = false;
   Callers callers_;

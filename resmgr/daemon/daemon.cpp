@@ -57,7 +57,8 @@ Daemon::Daemon(io::Loop& loop, io::Root root)
       root_(std::move(root)),
       store_(root_.cib_file()),
       event_log_(loop, fmt::format("{}/{}", root_.state_dir(), events::file_name)),
-      clients_(loop, root_, controller_, [this](controller::Input input) { feed(std::move(input)); }),
+      clients_(loop, root_, controller_, temporary_settings_,
+               [this](controller::Input input) { feed(std::move(input)); }),
       alerts_(loop, root_),
       step_alarm_(loop, [this] { tick(); }),
       connect_timer_(loop),
@@ -262,6 +263,7 @@ void Daemon::perform(controller::Output& output) {
   if (output.alert_programs) alerts_.set_agents(std::move(*output.alert_programs));
   alerts_.run(std::move(output.alerts));
   rollback_.observe(output);
+  temporary_settings_.observe(output);
   stall_cleanup_.observe(output);
   for (auto& reply : output.replies) clients_.answer(std::move(reply));
   clients_.push(output.pushes);

@@ -112,6 +112,8 @@ class Daemon {
   CibStore store_;
   EventLogQueue event_log_;
   controller::Controller controller_;
+  TemporarySettings temporary_settings_{loop_, controller_, [this](controller::Input input) { feed(std::move(input)); },
+                                        [this](const controller::Output& event) { write_down(event); }};
   Clients clients_;
   HealthRequests health_requests_{loop_, controller_};
   OperationStatistics statistics_;

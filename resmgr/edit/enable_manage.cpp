@@ -8,6 +8,7 @@
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/pairs.hpp"
 #include "resmgr/edit/resource_settings.hpp"
+#include "resmgr/temporary/claim.hpp"
 
 namespace relevo::edit {
 namespace {
@@ -76,6 +77,7 @@ EditResult disable(const EditContext& context, const Names& resources) {
     update_block(draft, resource, "meta_attributes", {{"target-role", "Stopped"}});
   warn_if_no_fence_device_remains(context.document, draft.document(), change);
   change.add(draft.operations());
+  change.add(temporary::keep_stopped(context.document, resources));
   return change;
 }
 

@@ -1,3 +1,3 @@
 relevo_library(resmgr_manifest PURE DEPS relevo_common_base relevo_common_xml relevo_resmgr_cib relevo_resmgr_edit
   relevo_resmgr_explain relevo_resmgr_manifest_state relevo_resmgr_forecast relevo_resmgr_model
-  relevo_resmgr_procedure relevo_resmgr_scheduler PkgConfig::yaml)
+  relevo_resmgr_procedure relevo_resmgr_scheduler relevo_resmgr_temporary PkgConfig::yaml)

@@ -11,6 +11,7 @@
 #include "resmgr/manifest/state/agent_state.hpp"
 #include "resmgr/manifest/state/ownership.hpp"
 #include "resmgr/manifest/state/revert.hpp"
+#include "resmgr/temporary/claim.hpp"
 
 namespace relevo::manifest {
 namespace {
@@ -86,8 +87,12 @@ Step ApplyProcedure::send(Phase phase, const cib::Document& current, const cib::
   auto step = enter(phase, Step::Kind::commit);
   const bool is_main_step = phase == Phase::applying;
   if (is_main_step && !expected_.resources.empty()) baseline_ = failure_baseline(current, result, now);
+  // With a rollback record, the cluster enables the resources again. Otherwise the status must name the command for
+  // that.
   if (!options_.rollback_after) {
     step.edit.operations = {replace_configuration(result)};
+    if (!is_main_step)
+      step.edit.operations = temporary::with_claim(std::move(step.edit.operations), {temporary::Purpose::deletion});
     return step;
   }
   // The current second is partly over, so it does not count.

@@ -1,2 +1,2 @@
 relevo_library(resmgr_procedure PURE DEPS relevo_common_base relevo_common_xml relevo_resmgr_cib relevo_resmgr_edit
-  relevo_resmgr_forecast relevo_resmgr_history relevo_resmgr_model relevo_resmgr_scheduler)
+  relevo_resmgr_forecast relevo_resmgr_history relevo_resmgr_model relevo_resmgr_scheduler relevo_resmgr_temporary)

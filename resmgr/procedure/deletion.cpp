@@ -65,6 +65,7 @@ class DeletionRules final : public Rules {
     return change;
   }
 
+  [[nodiscard]] temporary::Purpose purpose() const override { return temporary::Purpose::deletion; }
   /// The acknowledged commit is the proof of a deletion.
   [[nodiscard]] Status check_result(const Observation& /*state*/) const override { return {}; }
   [[nodiscard]] bool deletes_resources() const override { return true; }

@@ -65,6 +65,7 @@ class MoveRules final : public Rules {
     return {};
   }
 
+  [[nodiscard]] temporary::Purpose purpose() const override { return temporary::Purpose::move; }
   /// Removing the constraint would cancel a move that is only slow. The resource would stop and then start on its
   /// previous node.
   [[nodiscard]] bool keeps_edit_after_timeout() const override { return true; }

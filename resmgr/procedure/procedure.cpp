@@ -72,7 +72,7 @@ Step Procedure::begin(const cib::Document& document, LocalTime now) {
   if (!begun) return failed_step(begun.error());
   temporary_ = std::move(*begun);
   if (!temporary_) return finish(state);
-  const auto& operations = temporary_->operations();
+  const auto operations = temporary::with_claim(temporary_->operations(), {rules_->purpose()});
   auto step =
       issue(operations.empty() ? Step::Kind::wait : Step::Kind::commit, Step::Stage::temporary_edit, operations);
   step.info = rules_->begin_messages();

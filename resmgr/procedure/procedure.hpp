@@ -8,6 +8,7 @@
 //   4. Wait until the cluster is idle, and verify the result. A deletion omits this step.
 //
 // After a failure, the procedure reverts the temporary edit. If the edit remains, the error names it.
+// The procedure also claims that edit, so the cluster knows its owner if the command is killed.
 #pragma once
 
 #include <cstdint>
@@ -20,6 +21,7 @@
 #include "resmgr/edit/change.hpp"
 #include "resmgr/procedure/step.hpp"
 #include "resmgr/procedure/temporary_edit.hpp"
+#include "resmgr/temporary/claim.hpp"
 
 namespace relevo::procedure {
 
@@ -40,6 +42,8 @@ class Rules {
   /// Validates the request, and records the state that the procedure starts from. It is called again after a conflict.
   /// Returns nothing if the final edit can be committed at once.
   virtual Result<std::optional<TemporaryEdit>> begin(const Observation& state) = 0;
+  /// Returns what the cluster records as the reason for the temporary edit.
+  [[nodiscard]] virtual temporary::Purpose purpose() const = 0;
   /// Returns the progress messages for the temporary edit.
   [[nodiscard]] virtual std::vector<UserMessage> begin_messages() const { return {}; }
   /// Verifies that the temporary edit has had its effect.

@@ -98,6 +98,7 @@ class RestartRules final : public Rules {
     return {};
   }
 
+  [[nodiscard]] temporary::Purpose purpose() const override { return temporary::Purpose::restart; }
   /// The resource would remain stopped if the edit were kept.
   [[nodiscard]] bool keeps_edit_after_timeout() const override { return false; }
 

@@ -1,5 +1,5 @@
 relevo_library(resmgr_status SHELL DEPS relevo_common_base relevo_common_config relevo_common_io relevo_common_xml
   relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_events_log relevo_resmgr_explain relevo_resmgr_fencer
   relevo_resmgr_model relevo_resmgr_forecast relevo_resmgr_rules relevo_resmgr_scheduler relevo_resmgr_status_pacemaker
-  relevo_resmgr_manifest_state relevo_resmgr_takeover nlohmann_json::nlohmann_json)
+  relevo_resmgr_manifest_state relevo_resmgr_takeover relevo_resmgr_temporary nlohmann_json::nlohmann_json)
 target_compile_definitions(relevo_resmgr_status PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

@@ -2,6 +2,7 @@
 #include "resmgr/status/cluster_view.hpp"
 
 #include <algorithm>
+#include <set>
 #include <map>
 #include <utility>
 
@@ -30,7 +31,7 @@
 #include "resmgr/scheduler/scheduler.hpp"
 #include "resmgr/status/time_format.hpp"
 #include "resmgr/status/conditions.hpp"
-#include "resmgr/status/update_progress.hpp"
+#include "resmgr/status/unfinished_commands.hpp"
 #include "resmgr/takeover/local_data.hpp"
 
 namespace relevo::status {
@@ -53,7 +54,13 @@ void sort_bans(ClusterView& cluster, const cib::Document& document) {
                    [&](const BanLine& a, const BanLine& b) { return places[a.id] > places[b.id]; });
 }
 
-void put_moved(ClusterView& cluster, const cib::Document& document, const ClusterState& facts) {
+void put_moved(ClusterView& cluster, const cib::Document& document, const ClusterState& facts,
+               const std::vector<temporary::Holding>& holdings) {
+  // These constraints have a warning of their own, which names the right command.
+  std::set<std::string, std::less<>> without_owner;
+  for (const auto& holding : holdings)
+    for (const auto& setting : holding.settings)
+      if (holding.fate != temporary::Fate::running) without_owner.insert(setting.record.element_id);
   for (const auto& location : facts.locations) {
     const std::string id(facts.resources[location.resource].id);
     for (const auto& [node, score] : location.scores)
@@ -61,7 +68,7 @@ void put_moved(ClusterView& cluster, const cib::Document& document, const Cluste
         cluster.bans.push_back({std::string(location.id), id, std::string(facts.nodes[node].name), score.value,
                                 location.role == scheduler::Role::promoted});
     const bool ours = location.id.starts_with("cli-prefer-") || location.id.starts_with("cli-ban-");
-    if (!ours || location.scores.empty()) continue;
+    if (!ours || location.scores.empty() || without_owner.contains(location.id)) continue;
     if (std::find(cluster.moved.begin(), cluster.moved.end(), id) == cluster.moved.end()) cluster.moved.push_back(id);
   }
   sort_bans(cluster, document);
@@ -232,11 +239,13 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
   for (auto& notice : cib::notices(document)) cluster.warnings.push_back(std::move(notice));
   if (const auto rollback = manifest::pending_rollback(document))
     cluster.warnings.push_back(msg::rollback::pending(format_timestamp(rollback->deadline.seconds)));
-  if (auto update = update_warning(snapshot, now.at); !update.empty()) cluster.warnings.push_back(std::move(update));
+  const auto holdings = temporary::read_holdings(document, snapshot.private_attributes, snapshot.fences);
+  for (auto& warning : unfinished_commands(document, snapshot, holdings, now.at))
+    cluster.warnings.push_back(std::move(warning));
   cluster.watchdogs = cib::node_watchdogs(document);
   for (auto& warning : cib::watchdog_state_warnings(document)) cluster.warnings.push_back(std::move(warning));
   for (const auto& one : takeover::local_data(facts)) cluster.local_data[one.service] = one.paths;
-  put_moved(cluster, document, facts);
+  put_moved(cluster, document, facts, holdings);
   put_tickets(cluster, document);
   return cluster;
 }

@@ -1,24 +1,26 @@
-// Writes and reads the value `UPDATED NODES DEADLINE`.
+// Writes and reads the value `UPDATED NODES DEADLINE [COORDINATOR]`.
 #include "resmgr/status/update_progress.hpp"
 
 #include "common/base/text.hpp"
-#include "common/message/codes/update.hpp"
 
 namespace relevo::status {
 
-std::string encode_update_progress(std::size_t updated, std::size_t nodes, WallTime deadline) {
-  return fmt::format("{} {} {}", updated, nodes, deadline.seconds);
+std::string encode_update_progress(const UpdateProgress& progress) {
+  return std::string(trim(
+      fmt::format("{} {} {} {}", progress.updated, progress.nodes, progress.deadline.seconds, progress.coordinator)));
 }
 
-UserMessage update_warning(const resmgr::Snapshot& snapshot, WallTime now) {
+std::optional<UpdateProgress> read_update_progress(const resmgr::Snapshot& snapshot) {
   for (const auto& attribute : snapshot.private_attributes) {
     if (attribute.name != update_attribute) continue;
     const auto fields = words(attribute.value);
     if (fields.size() < 3) continue;
-    const bool is_running = parse_int(fields[2]).value_or(0) >= now.seconds;
-    return (is_running ? msg::update::notice_running : msg::update::notice_stopped)(fields[0], fields[1]);
+    return UpdateProgress{parse_uint(fields[0]).value_or(0),
+                          parse_uint(fields[1]).value_or(0),
+                          {parse_int(fields[2]).value_or(0)},
+                          std::string(fields.size() > 3 ? fields[3] : "")};
   }
-  return {};
+  return std::nullopt;
 }
 
 }  // namespace relevo::status

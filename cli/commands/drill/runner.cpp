@@ -13,6 +13,7 @@
 #include "common/io/local_time.hpp"
 #include "common/message/codes/drill.hpp"
 #include "resmgr/events/log/file/file.hpp"
+#include "resmgr/temporary/claim.hpp"
 
 namespace relevo::cli::drill {
 namespace {
@@ -44,7 +45,8 @@ Status Runner::set_scores(NodeScores scores) {
       if (const auto other = resource_in_drill(session_.document(), now); !other.empty())
         return fail(msg::drill::other_drill(other));
     }
-    return cib::Edit{plan_.constraints.replace(session_.document(), scores, now)};
+    return cib::Edit{temporary::with_claim(plan_.constraints.replace(session_.document(), scores, now),
+                                           {temporary::Purpose::drill})};
   });
   if (!done) return done;
   scores_ = std::move(scores);

@@ -19,8 +19,11 @@
 #include "common/message/codes/fencing.hpp"
 #include "common/message/codes/fencing_setup.hpp"
 #include "common/message/codes/sbd_command.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/doctor/work.hpp"
+#include "resmgr/temporary/claim.hpp"
 
 namespace relevo::cli::fencing {
 namespace {
@@ -34,11 +37,29 @@ bool is_online(session::Session& session, const std::string& name) {
   return std::ranges::any_of(cluster.nodes, [&](const auto& node) { return node.name == name && node.online; });
 }
 
-/// The attribute is transient, so the fence ends the standby.
+pugi::xml_node state_of(const cib::Document& document, const std::string& node) {
+  return document.section("status").find_child_by_attribute("node_state", "uname", node.c_str());
+}
+
+/// The attribute is transient, so the fence ends the standby. It is set through the CIB, because it needs a claim.
+Status enter_standby(session::Session& session, const std::string& node) {
+  const auto id = xml::attribute_or(state_of(session.document(), node), "id");
+  auto changed = session.document().clone();
+  if (!attributes::set_transient(changed, id, "standby", "on")) return {};
+  const auto set = attributes::node_state(changed, id).child("transient_attributes").child("instance_attributes");
+  const auto text = fmt::format(R"(<node_state id="{}"><transient_attributes id="{}"><instance_attributes id="{}">{})"
+                                "</instance_attributes></transient_attributes></node_state>",
+                                xml::escape(id), xml::escape(xml::attribute_or(set.parent(), "id")),
+                                xml::escape(xml::attribute_or(set, "id")),
+                                xml::print(set.find_child_by_attribute("nvpair", "name", "standby")));
+  return session.apply(temporary::with_claim({{cib::Verb::modify, "status", text}}, {temporary::Purpose::fencing_test}),
+                       "relevo");
+}
+
 Status move_resources_off(session::Session& session, const std::string& node) {
   const auto active = [&] { return fencing_plan::resources_on(session.document(), node, io::local_now().at); };
   if (!active().empty()) say("Moving the resources off {}.", node);
-  auto done = session.set_transient(node, "standby", "on");
+  auto done = enter_standby(session, node);
   if (done) done = session.client().wait_idle(move_timeout);
   if (done) done = session.refresh();
   if (done && !active().empty()) return fail(msg::fencing_setup::resources_remain(node, join(active(), ", ")));
@@ -111,12 +132,14 @@ Status test_by_reboot(const io::Root& root, const std::string& node) {
   const auto timeout =
       fencing_plan::is_cloud_agent(levels.front().front().type) ? fencing_plan::cloud_fence_timeout : 0s;
   const auto reboot = [&] { return fence_and_wait(root, *session, node, *boot_id, tests_device, timeout); };
+  const auto standby_before = attributes::transient(
+      session->document(), xml::attribute_or(state_of(session->document(), node), "id"), "standby");
   auto done = move_resources_off(*session, node);
   // The move can take minutes, in which the cluster may have lost its arbiter or another node.
   if (done) done = check_services();
   if (done) done = tests_device ? sbd_admin::with_fencing_paused(root, reboot) : reboot();
   if (!done) {
-    (void)session->set_transient(node, "standby", std::nullopt);
+    (void)session->set_transient(node, "standby", standby_before);
     return done;
   }
   (void)session->client().wait_idle(move_timeout);

@@ -24,8 +24,10 @@
 #include "common/io/installation.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/hosts.hpp"
+#include "resmgr/cib/edit.hpp"
 #include "resmgr/cib/node_membership.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/temporary/claim.hpp"
 
 namespace relevo::cli::hosts {
 namespace {
@@ -85,14 +87,24 @@ Status restart_daemons(const io::Root& root, bool keeps_tenure) {
   return idle ? Status{} : pass(idle.error());
 }
 
+/// This process makes the change itself, because the cluster records the sender as its owner.
+Status enter_maintenance_mode(const io::Root& root) {
+  auto session = session::Session::open_for_tool(root.prefix, "");
+  if (!session) return pass(session.error());
+  return session->update("crm_attribute", [&]() -> Result<cib::Edit> {
+    return cib::Edit{
+        temporary::with_claim(cib::edit::set_cluster_property(session->document(), maintenance_property, "true"),
+                              {temporary::Purpose::renewal})};
+  });
+}
+
 /// Restarts the local daemons in maintenance mode, and then restores the previous value of that property.
 Status restart_in_maintenance_mode(const io::Root& root, bool keeps_tenure) {
   const auto before = run_relevo({"crm_attribute", "--name", maintenance_property, "--query", "--quiet"});
   const auto value = before ? std::string(trim(*before)) : std::string();
   const bool is_on = parse_bool(value).value_or(false);
   if (!is_on)
-    if (const auto set = run_relevo({"crm_attribute", "--name", maintenance_property, "--update", "true"}); !set)
-      return pass(set.error());
+    if (auto entered = enter_maintenance_mode(root); !entered) return entered;
   if (auto restart_status = restart_daemons(root, keeps_tenure); !restart_status)
     return fail(restart_status.error().kind,
                 msg::hosts::maintenance_mode_left_on(restart_status.error().reason, maintenance_property));

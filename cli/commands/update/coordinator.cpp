@@ -1,10 +1,10 @@
 // Observes the nodes and the cluster, calls step(), and performs its output.
 #include "cli/commands/update/coordinator.hpp"
 
-#include "cli/admin/node/mode.hpp"
 #include "cli/admin/witness/state.hpp"
 #include "cli/commands/update/local_state.hpp"
 #include "cli/commands/update/node.hpp"
+#include "cli/commands/update/standby.hpp"
 #include "cli/hostd/protocol/messages.hpp"
 #include "cli/plans/update/step.hpp"
 #include "cli/support/output.hpp"
@@ -33,11 +33,8 @@ Status distribute(const Run& run, Reports& reports) {
 
 Status perform_output(const Output& out, Reports& reports) {
   if (auto stored = distribute(out.run, reports); !stored) return stored;
-  cib_admin::EditOptions options;
-  options.client = "relevo";
-  options.json = true;
   for (const auto& [node, is_on] : out.standby)
-    if (auto set = node_admin::set_mode(options, {{node}}, node_admin::NodeMode::standby, is_on); !set) return set;
+    if (auto set = set_standby(node, is_on); !set) return set;
   if (!out.job) return {};
   return change_node(out.run.coordinator, out.run.current, *reports.at(out.run.current), out.run, out.job);
 }
@@ -98,10 +95,13 @@ Status continue_coordination() {
 
 Status coordinate() {
   auto busy_at = std::chrono::steady_clock::now();
+  bool owns_standby = false;
   while (true) {
     const auto run = load_run();
     if (!run) return pass(run.error());
     if (!is_coordinated_here(*run)) return {};
+    // After a reboot, this fails until the cluster runs on this node.
+    owns_standby = owns_standby || claim_earlier_standby();
     // The next step sees what is missing, and repeats the request or stops the run.
     if (const auto done = take_step(*run, busy_at); !done) print_warning(done.error().reason);
     pause_for(run->phase == Phase::command ? 1000ms : 300ms);

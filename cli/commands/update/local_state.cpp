@@ -33,8 +33,10 @@ void publish_progress(const Run& run) {
   if (!snapshot) return;
   resmgr::AttributeUpdate update{.node = snapshot->local_node, .name = status::update_attribute, .is_private = true};
   if (run.is_open())
-    update.value = status::encode_update_progress(run.updated_nodes(), run.nodes.size(),
-                                                  {run.state == State::running ? run.deadline : 0});
+    update.value = status::encode_update_progress({run.updated_nodes(),
+                                                   run.nodes.size(),
+                                                   {run.state == State::running ? run.deadline : 0},
+                                                   run.restarts_coordinator() ? "" : run.coordinator});
   (void)client->update_attribute(update);
 }
 

@@ -52,13 +52,13 @@ Status claim_nodes(Run& run, Reports& reports) {
   return {};
 }
 
-void warn_of_standby(const Run& run) {
+void warn_of_standby(const Run& run, bool can_resume = true) {
   const auto session = session::Session::open({});
   const auto cluster = facts_of(session);
   for (const auto& [name, node] : run.nodes)
     if (node.is_drained && !node.was_standby && node.next != Phase::done &&
         (!cluster.nodes.contains(name) || cluster.nodes.at(name).is_standby))
-      print_warning((run.is_open() ? msg::update::stays_in_standby : msg::update::needs_unstandby)(name));
+      print_warning((run.is_open() && can_resume ? msg::update::stays_in_standby : msg::update::needs_unstandby)(name));
 }
 
 /// Allows the coordinator a moment to report its own timeout.
@@ -178,7 +178,16 @@ Status show_status(const Reports& reports) {
   const auto run = newest_run(reports);
   if (run.state != State::none) say("Command: {}", run.command);
   std::ranges::for_each(run.log.lines, print_line);
-  return print_state(run);
+  const auto cluster = facts_of(session::Session::open({}));
+  const auto coordinator = cluster.nodes.find(run.coordinator);
+  if (!has_lost_coordinator(run, reports, coordinator == cluster.nodes.end() || coordinator->second.is_online))
+    return print_state(run);
+  if (reports.at(run.coordinator)) {
+    warn_of_standby(run);
+    return fail(msg::update::stopped(msg::update::coordinator_interrupted(run.coordinator)));
+  }
+  warn_of_standby(run, /*can_resume=*/false);
+  return fail(msg::update::coordinator_offline(run.coordinator));
 }
 
 Status dispatch(const Arguments& args) {

@@ -22,6 +22,7 @@
 #include "common/message/codes/crm.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/model/score.hpp"
+#include "resmgr/temporary/claim.hpp"
 
 namespace relevo::cli::crmsh {
 namespace {
@@ -39,6 +40,7 @@ cib_admin::EditFunction state_edit(const Words& resources, const char* name, con
     edit::EditResult result;
     set_resource_state(draft, request, result);
     result.add(draft.operations());
+    if (request.value == "Stopped") result.add(temporary::keep_stopped(context.document, request.resources));
     return result;
   };
 }

@@ -67,6 +67,10 @@ void ChangeHandler::wait_until_idle(ResmgrConnection::Done done, Duration limit)
   cluster_.request({{"op", "wait_idle"}}, limit, std::move(done));
 }
 
+void ChangeHandler::end_run(std::uint64_t run, ResmgrConnection::Done done) {
+  cluster_.request({{"op", "end_run"}, {"run", run}}, request_timeout, std::move(done));
+}
+
 void ChangeHandler::fetch_snapshot(std::function<void(Result<resmgr::Snapshot>)> done) {
   cluster_.snapshot(request_timeout, std::move(done));
 }

@@ -59,6 +59,8 @@ class ChangeHandler {
   void fetch_snapshot(std::function<void(Result<resmgr::Snapshot>)> done);
   /// Waits until the cluster is idle, for at most `limit`.
   void wait_until_idle(ResmgrConnection::Done done, Duration limit);
+  /// Tells the resource manager that the procedure with this temporary::Claim::run has ended.
+  void end_run(std::uint64_t run, ResmgrConnection::Done done);
   /// Sends an edit with its guard against concurrent changes. `read` is the CIB from which the edit was derived.
   /// Calls `on_conflict` if the guard has failed, in which case nothing was applied. Otherwise it calls `done`.
   void send(const AuthenticatedUser& caller, const cib::ClientName& client,

@@ -10,6 +10,7 @@
 #include "common/io/local_time.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/status/conditions.hpp"
+#include "resmgr/temporary/claim.hpp"
 
 namespace relevo::cli::hostd::api {
 
@@ -86,9 +87,24 @@ void ProcedureRunner::perform(Step step) {
   step.warnings = std::move(last.warnings);
   last = std::move(step);
   callbacks_.on_end(result_);
+  if (run_ != 0) end_claims();
+}
+
+void ProcedureRunner::end_claims() {
+  changes_.end_run(run_, [self = shared_from_this()](const Result<nlohmann::json>& answer) {
+    // A crash of the resource manager may be the reason why the run has ended.
+    if (!answer && (answer.error().kind == ErrorKind::not_connected || answer.error().kind == ErrorKind::timeout))
+      self->pause_timer_.after(2s, [self] { self->end_claims(); });
+  });
 }
 
 void ProcedureRunner::commit(Step step) {
+  if (auto claim = temporary::take_claim(step.edit.operations)) {
+    static std::uint64_t last_run = 0;
+    if (run_ == 0) run_ = ++last_run;
+    claim->run = run_;
+    step.edit.operations = temporary::with_claim(std::move(step.edit.operations), *claim);
+  }
   // A revert before the acceptance follows a first commit that timed out. The client must receive that error.
   const bool is_progress = step.stage != Step::Stage::revert;
   const auto self = shared_from_this();

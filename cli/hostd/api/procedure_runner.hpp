@@ -58,6 +58,8 @@ class ProcedureRunner : public std::enable_shared_from_this<ProcedureRunner> {
   void perform(procedure::Step step);
   void commit(procedure::Step step);
   void ask_nodes(const std::string& request);
+  /// Lets the cluster revert what the run has left behind. This process does not end, as a command would.
+  void end_claims();
   void accept(const cib::Version& version);
 
   ChangeHandler& changes_;
@@ -68,6 +70,7 @@ class ProcedureRunner : public std::enable_shared_from_this<ProcedureRunner> {
   io::Timer pause_timer_;
   ProcedureResult result_;
   cib::CommandSteps steps_;  ///< links the commits, so that one undo reverts all of them
+  std::uint64_t run_ = 0;    ///< see temporary::Claim::run; 0 until the first claim
   bool is_accepted_ = false;
 };
 

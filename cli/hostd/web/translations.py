@@ -78,6 +78,7 @@ SELECTION = {
     "session": "address_owner_* *_address move_*",
     "status": "* !waiting_for_cluster !node_joining !cluster_stopped !select_* !command_timed_out !no_terminal",
     "takeover": "*",
+    "temporary": "*",
     "trial": "passed_on failed* unchecked start_* agent_failed unit_*",
     "unit_guard": "notice_* kept_* not_*",
     "update": "notice_*",

@@ -38,6 +38,12 @@ Run newest_run(const Reports& reports) {
   return newest;
 }
 
+bool has_lost_coordinator(const Run& run, const Reports& reports, bool is_online) {
+  const auto found = reports.find(run.coordinator);
+  if (run.state != State::running || run.restarts_coordinator() || found == reports.end()) return false;
+  return found->second ? !found->second->is_coordinating : !is_online;
+}
+
 Status check_all_answered(const Reports& reports) {
   for (const auto& [name, report] : reports)
     if (!report) return pass(report.error());

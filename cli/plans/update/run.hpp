@@ -129,6 +129,10 @@ struct Run {
   [[nodiscard]] bool is_open() const { return state == State::running || state == State::failed; }
   /// Returns whether a node that has `stored` accepts this copy. Of two owners of a generation, the first one wins.
   [[nodiscard]] bool may_replace(const Run& stored) const;
+  /// Returns whether the coordinator's node may be offline because of its own update.
+  [[nodiscard]] bool restarts_coordinator() const {
+    return current == coordinator && phase >= Phase::command && phase <= Phase::rejoin;
+  }
   /// Returns the number of nodes whose update is complete.
   [[nodiscard]] std::size_t updated_nodes() const;
   bool operator==(const Run&) const = default;
@@ -149,6 +153,9 @@ using Reports = std::map<std::string, Result<NodeReport>>;
 
 /// Returns the newest copy of the run.
 [[nodiscard]] Run newest_run(const Reports& reports);
+/// Returns whether nothing advances a running update. A coordinator whose node `is_online` may only be unable to
+/// answer.
+[[nodiscard]] bool has_lost_coordinator(const Run& run, const Reports& reports, bool is_online);
 /// Fails if a node has not answered.
 Status check_all_answered(const Reports& reports);
 

@@ -142,9 +142,9 @@ def check_timeouts(lab: Lab) -> None:
     reset(lab, fault="hold-stop")
     status, text = attempt(lab, "pcs resource move stack nodo2 --wait=1")
     shell(lab, "rm /run/app.hold-stop")
-    expect(observe(lab, status == 0) == Result(False, "stop", "nodo2", "cli-prefer-stack"), "a move continues after its timeout")
-    shell(lab, re.findall(r"run: (.*)", text)[0])
-    expect(not observe(lab, False).settings, "the error names the command that removes the constraint")
+    expect(re.findall(r"run: (.*)", text) == ["relevo constraint delete cli-prefer-stack"], "the error names the command that cancels the move")
+    wait_until("the cluster removes the constraint", lambda: not observe(lab, False).settings)
+    expect(observe(lab, status == 0) == Result(False, "stop", "nodo2"), "a move continues after its timeout")
 
 
 def procedures() -> None:

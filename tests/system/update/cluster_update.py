@@ -2,6 +2,7 @@
 import base64
 import hashlib
 import json
+import re
 import shlex
 import sys
 from concurrent.futures import ThreadPoolExecutor
@@ -133,6 +134,29 @@ def interrupted_command(lab: Lab) -> None:
     update(lab, "nodo1", "--resume --run true", "is complete")
 
 
+def lost_coordinator(lab: Lab) -> None:
+    def named_commands() -> list[str]:
+        return [one for one in re.findall(r"'(relevo [^']+)'", shell(lab, "nodo2", "relevo status")) if "--status" not in one]
+
+    start_and_disconnect(lab, "nodo1", f"--run '{HELD}'")
+    wait_for_progress(lab, "nodo2", "| waiting")
+    expect(not named_commands(), "the status names no remedy while the update is running")
+    shell(lab, "nodo1", "systemctl stop relevo-update-coordinator")
+    expect(wait_until("the status names a command", named_commands) == ["relevo cluster update --resume"], "a stopped coordinator needs a resume")
+    update(lab, "nodo2", "--status", "--resume", status=1)
+    start_and_disconnect(lab, "nodo1", "--resume")
+    wait_until("the new coordinator owns the standby", lambda: not named_commands())
+    lab.lab("power-off", "nodo1")
+    wait_until("the status names the end of the standby", lambda: any("node unstandby nodo2" in one for one in named_commands()), 60)
+    update(lab, "nodo2", "--status", "is offline", status=1)
+    expect(shell(lab, "nodo2", "crm_standby -G -q") == "on", "the cluster does not end the standby of an update")
+    lab.lab("power-on", "nodo1")
+    shell(lab, "nodo2", "touch /run/release")
+    shell(lab, "nodo1", "touch /run/release")
+    wait_for_progress(lab, "nodo2", "is complete")
+    expect(not standby_nodes(lab) and not named_commands(), "the update continues when its coordinator returns")
+
+
 def upgrade(lab: Lab) -> None:
     update(lab, "nodo1", f"--run 'systemctl restart relevo-membershipd relevo-resmgrd relevo-hostd; {COUNT}'", "is complete")
     expect(counts(lab, "updates") == [1, 1] and counts(lab, "starts") == [0, 1], "the command can restart all daemons")
@@ -163,7 +187,8 @@ def reboots(lab: Lab) -> None:
 
 
 SHORT = [refusals, signatures, failed_command]
-SCENARIOS = {one.__name__: one for one in [*SHORT, failed_trial, failed_start, concurrent_starts, interrupted_command, upgrade, reboots]}
+SCENARIOS = {one.__name__: one for one in [*SHORT, failed_trial, failed_start, concurrent_starts, interrupted_command,
+                                           lost_coordinator, upgrade, reboots]}
 
 
 def test() -> None:

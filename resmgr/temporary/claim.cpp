@@ -1,0 +1,64 @@
+// A claim removes an element that cannot exist: `<relevo-claim purpose="NUMBER" service="NAME" run="NUMBER"/>`.
+#include "resmgr/temporary/claim.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "common/base/text.hpp"
+#include "common/xml/tree.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/temporary/record.hpp"
+
+namespace relevo::temporary {
+namespace {
+
+constexpr std::string_view claim_start = "<relevo-claim ";
+
+bool is_claim(const cib::Operation& operation) {
+  return operation.verb == cib::Verb::remove && operation.xml.starts_with(claim_start);
+}
+
+}  // namespace
+
+std::optional<Purpose> parse_purpose(std::string_view number) {
+  const auto value = parse_uint(number);
+  if (!value || *value > static_cast<std::uint64_t>(Purpose::renewal)) return std::nullopt;
+  return static_cast<Purpose>(*value);
+}
+
+std::vector<cib::Operation> with_claim(std::vector<cib::Operation> operations, const Claim& claim) {
+  if (operations.empty()) return operations;
+  operations.push_back({.verb = cib::Verb::remove,
+                        .target = "crm_config",
+                        .xml = fmt::format(R"({}purpose="{}" service="{}" run="{}"/>)", claim_start,
+                                           static_cast<int>(claim.purpose), xml::escape(claim.service), claim.run),
+                        .if_exists = true});
+  return operations;
+}
+
+std::optional<Claim> take_claim(std::vector<cib::Operation>& operations) {
+  const auto found = std::ranges::find_if(operations, is_claim);
+  if (found == operations.end()) return std::nullopt;
+  pugi::xml_document storage;
+  storage.load_string(found->xml.c_str());
+  std::erase_if(operations, is_claim);
+  const auto element = storage.first_child();
+  const auto purpose = parse_purpose(xml::attribute_or(element, "purpose"));
+  if (!purpose) return std::nullopt;
+  // The status shows the name inside a command that root may copy, so it must be one plain word.
+  return Claim{*purpose, attributes::id_part(xml::attribute_or(element, "service")),
+               element.attribute("run").as_ullong()};
+}
+
+std::vector<cib::Operation> keep_stopped(const cib::Document& document, const std::vector<std::string>& resources) {
+  std::vector<cib::Operation> operations;
+  for (const auto& [record, element] : settings_in_force(document))
+    if (xml::attribute_or(element, "name") == "target-role" &&
+        std::ranges::count(resources, xml::attribute_or(element.parent().parent(), "id")) != 0)
+      operations.push_back({cib::Verb::modify, "resources", record.current});
+  return operations;
+}
+
+}  // namespace relevo::temporary
