@@ -45,7 +45,8 @@ class Holders(Ownership):
             if not found or found[3] not in self.holders:
                 continue
             address, holders = found[3], self.holders[found[3]]
-            (holders.discard if found[2] else holders.add)(nodes[found[1]])
+            # A holder is the ID of a network namespace. `nodes` lacks the new ID of a node that was powered on again.
+            (holders.discard if found[2] else holders.add)(found[1])
             self.removals += bool(found[2])
             if len(holders) > 1:
                 self.shared_since.setdefault(address, time.monotonic())
