@@ -2,7 +2,7 @@
 
 The search runs short batches, and stops those that still run when the time is over. It prints each finding with the command
 that repeats it. The logs are in the directory `search` next to the build directory.
-The exit status is 1 if there is a finding, and 2 if no batch has ended. A finding blocks no release.
+The exit status is 1 if there is a finding, and 2 if every batch was skipped. A finding blocks no release.
 """
 import argparse
 import collections
@@ -134,10 +134,10 @@ def main(groups: list[list[Step]], source: Path) -> int:
     counts = collections.Counter(search.results)
     print("\n" + "".join(f"{report}\n" for report in search.reports), end="")
     print(f"{counts['not run']} batches were stopped before their end, without a finding.")
-    if not counts["passed"] and not counts["failed"]:
-        print("No batch has ended, so the search proves nothing. Increase HOURS, or install what the skipped batches need.")
+    if is_empty := counts["skipped"] == len(search.results):
+        print("Nothing was searched, because every batch was skipped. Run 'make deps-search deps-witness' to install what they need.")
     print(", ".join(f"{counts[result]} {result}" for result in ("passed", "failed", "skipped")))
-    return 1 if counts["failed"] else 0 if counts["passed"] else 2
+    return 1 if counts["failed"] else 2 if is_empty else 0
 
 
 if __name__ == "__main__":

@@ -222,7 +222,11 @@ class Search(Checkout):
 
     def test_the_end_of_the_budget_is_no_finding(self) -> None:
         status, output = self.search([Step("endless", "sleep 600")], "0.0002")
-        self.assertEqual((status, output.splitlines()[-1]), (2, "0 passed, 0 failed, 0 skipped"))
+        self.assertEqual((status, output.splitlines()[-1]), (0, "0 passed, 0 failed, 0 skipped"))
+
+    def test_a_search_that_skips_every_batch_does_not_succeed(self) -> None:
+        status, output = self.search([Step("tool", "true", needs=("/missing",))])
+        self.assertEqual((status, output.splitlines()[-1]), (2, "0 passed, 0 failed, 1 skipped"))
 
     def test_a_stopped_batch_reports_the_round_that_it_has_failed(self) -> None:
         (self.source / "build/release/bin").mkdir(parents=True)
