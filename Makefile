@@ -132,7 +132,7 @@ search:
 
 # Runs each service through all faults. A test that is skipped counts as a failure.
 SERVICE_TESTS := $(foreach name,paf pgsql galera redis,"databases/databases.py $(name)") "services/web.py --full" \
-  services/debian_packages.py
+  services/debian_packages.py "services/local_data.py packages"
 test-services: deps-services
 	@$(CONFIGURE)
 	@$(NINJA) -C $(BUILD) -j$(JOBS) relevo_programs

@@ -21,7 +21,7 @@ TREE = SOURCE / "build/debian13-services"
 PACKAGES = ("cmake,curl,dbus,dnsmasq-base,haproxy,iproute2,iputils-ping,libpam-modules,mount,netbase,netcat-openbsd,nftables,nginx,openssl,"
             "pacemaker-resource-agents,procps,psmisc,python3,resource-agents,systemd")
 # The system has no loop devices, so it cannot run a test with a disk. It has no database either.
-SERVICE_TESTS = r"^system\.(services\.(?!command\.(disk|beside_data)$)|trial\.)"
+SERVICE_TESTS = r"^system\.(services\.(?!(command\.disk|command\.beside_data|local_data)$)|trial\.)"
 
 
 def create_system() -> None:

@@ -71,6 +71,7 @@ REGULAR_STEPS = [
 
     *(Step(f"databases.{name}", f"{SYSTEM}/databases/databases.py {name}", BUSY_LAB) for name in ("paf", "pgsql", "galera", "redis")),
     Step("services.packages", f"{SYSTEM}/services/debian_packages.py", 1),
+    Step("services.data_of_packages", f"{SYSTEM}/services/local_data.py packages", BUSY_LAB),
     Step("services.web", f"{SYSTEM}/services/web.py --full", BUSY_LAB),
 
     Step("clients.lists", f"{SYSTEM}/clients/lists.py", 1),

@@ -1,4 +1,4 @@
-# Resource agents and systemd units as resources. `make test-services` also runs web.py with --full, and debian_packages.py.
+# Resource agents and systemd units as resources. `make test-services` also runs web.py with --full, debian_packages.py and `local_data.py packages`.
 relevo_system_test(services.agents services.py)
 foreach(test IN ITEMS units web events journal dlm_stop)
   relevo_system_test(services.units.${test} ${test}.py)
@@ -15,6 +15,7 @@ foreach(scenario IN ITEMS nginx refusals failover haproxy disk update units fire
 endforeach()
 relevo_system_test(services.command.beside_data start_beside_data.py)
 relevo_system_test(services.lifecycle service_lifecycle.py)
+relevo_system_test(services.local_data local_data.py life)
 
 set(run_page ${CMAKE_SOURCE_DIR}/tests/docs/run_tutorial.py)
 relevo_system_test(services.command.operations_page ${run_page} service-operations.md nginx:nginx-light curl:curl /lib/systemd/systemd:systemd)
