@@ -112,4 +112,21 @@ Result<SasToken> parse_sas_token(std::string_view text) {
   return token;
 }
 
+Result<Credentials> read_credentials(config::CredentialFormat format, std::string_view text) {
+  switch (format) {
+    case config::CredentialFormat::access_key:
+      return parse_access_key(text).map([](const AccessKey& key) {
+        return Credentials{
+            fmt::format("[default]\naws_access_key_id = {}\naws_secret_access_key = {}\n{}", key.id, key.secret,
+                        key.session_token.empty() ? "" : "aws_session_token = " + key.session_token + "\n")};
+      });
+    case config::CredentialFormat::sas_token:
+      return parse_sas_token(text).map(
+          [](const SasToken& token) { return Credentials{token.query + "\n", token.expires}; });
+    case config::CredentialFormat::none:
+      break;
+  }
+  return Credentials{};
+}
+
 }  // namespace relevo::witness

@@ -8,6 +8,7 @@
 
 #include "common/base/result.hpp"
 #include "common/base/time.hpp"
+#include "common/config/witness_stores.hpp"
 
 namespace relevo::witness {
 
@@ -45,5 +46,13 @@ struct SasToken {
 };
 /// Parses a token, or a URL whose query is one.
 Result<SasToken> parse_sas_token(std::string_view text);
+
+/// Valid credentials of any format.
+struct Credentials {
+  std::string text{};  ///< what a node installs. Of an AWS file it is only the key in use, and not the other profiles
+  std::optional<WallTime> expires{};
+};
+/// Checks the content of a file with credentials.
+Result<Credentials> read_credentials(config::CredentialFormat format, std::string_view text);
 
 }  // namespace relevo::witness
