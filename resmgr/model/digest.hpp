@@ -10,7 +10,7 @@
 namespace relevo::model {
 
 /// `op-digest` of an operation: its instance attributes, and the timeout when it recurs.
-/// `parameters` without CRM_meta_*. What is hashed: docs/internals/scheduler.md, "Digests".
+/// `parameters` without CRM_meta_*. What is hashed: docs/internals/transitions.md, "Digests".
 [[nodiscard]] std::string operation_digest(const std::map<std::string, std::string>& parameters,
                                            std::chrono::milliseconds interval, std::chrono::milliseconds timeout);
 
