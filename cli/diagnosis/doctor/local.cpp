@@ -20,6 +20,7 @@
 #include "cli/support/firewall.hpp"
 #include "cli/support/process.hpp"
 #include "cli/support/stalls.hpp"
+#include "common/config/witness_stores.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/doctor.hpp"
@@ -95,12 +96,14 @@ nlohmann::json gather_membership(const io::Root& root, HostFacts& facts) {
 
 /// Checks the file with the credentials of the witness, and records when a SAS token expires.
 Status check_witness_credentials(const io::Root& root, const config::DeviceConfig& device, WitnessFacts& facts) {
-  if (!device.witness || device.witness->type == "directory") return {};
+  if (!device.witness) return {};
+  const auto format = config::store_type(*device.witness).credentials;
+  if (format == config::CredentialFormat::none) return {};
   const auto path = root.config_dir() + "/" + witness::credentials_file;
   const auto files = witness::select_files(
       device.witness->location, [&](const std::string& name) { return io::read_file(root.config_dir() + "/" + name); });
   if (!files) return pass(files.error());
-  if (device.witness->type == "azure") {
+  if (format == config::CredentialFormat::sas_token) {
     const auto token = witness::parse_sas_token(files->credentials);
     if (!token) return pass(token.error());
     facts.token_expiry = token->expires.value_or(WallTime{}).seconds;

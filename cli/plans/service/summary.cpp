@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "cli/plans/service/options.hpp"
 #include "common/base/mount_table.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/local_data.hpp"
@@ -48,23 +49,6 @@ std::string command_that_adds(const Definition& definition, const std::string& r
   auto command = "relevo service update " + definition.name;
   for (const auto& unit : units) command += " --unit " + short_unit_name(unit);
   return command;
-}
-
-/// Returns the settings as options of the command.
-Names options_of(const Definition& definition) {
-  Names options{"--name " + definition.name};
-  for (const auto& unit : definition.units) options.push_back("--unit " + short_unit_name(unit));
-  for (const auto& address : definition.addresses) options.push_back("--vip " + address);
-  for (const auto& check : definition.checks)
-    options.push_back("--check '" + health::check_text(check, definition.address) + "'");
-  if (definition.everywhere) options.emplace_back("--everywhere");
-  if (!definition.gateway.empty()) options.push_back("--gateway " + definition.gateway);
-  if (const auto& mount = definition.file_system)
-    options.push_back(
-        fmt::format("--device {} --directory {} --fstype {}", mount->device, mount->directory, mount->type));
-  if (definition.start_timeout) options.push_back("--start-timeout " + timeout_text(*definition.start_timeout));
-  if (definition.stop_timeout) options.push_back("--stop-timeout " + timeout_text(*definition.stop_timeout));
-  return options;
 }
 
 }  // namespace
@@ -126,7 +110,7 @@ void Summary::add_disruption(const ServiceStatus& current, const Definition& wan
 }
 
 void Summary::add_differences(const Definition& before, const Definition& after) {
-  const auto old_options = options_of(before), new_options = options_of(after);
+  const auto old_options = options_of(request_of(before)), new_options = options_of(request_of(after));
   for (const auto& option : old_options)
     if (!is_listed(new_options, option)) info.push_back(msg::service_update::option_removed(option));
   for (const auto& option : new_options)
