@@ -227,30 +227,36 @@ class Update final : public procedure::StepMachine {
     const auto warnings_before = summary_.warnings.size();
     if (request_.service.empty() && !wanted_.definition.file_system)
       summary_.info.push_back(msg::local_data::own_files());
+    for (const auto& [node, report] : checked_)
+      if (!report.data_units) summary_.info.push_back(msg::service_placement::not_searched(node));
     const auto paths = data_paths_of(checked_);
     summary_.add_local_data(name(), paths);
-    auto data_nodes =
+    const auto data_nodes =
         nodes_running_beside_data(original_, wanted_, checked_, environment_.local_node, prediction_.address_node);
-    auto placement = place_beside_data(original_, wanted_, target, prediction_, data_nodes, *conditions_);
-    prediction_ = std::move(placement.prediction);
-    start_node_ = std::move(placement.start_node);
+    const auto placement = place_beside_data(original_, wanted_, target, prediction_, data_nodes, *conditions_);
+    prediction_ = placement.prediction;
+    start_node_ = placement.start_node;
     // In a service that is stopped, no copy replaces the running one.
-    if (!data_nodes.empty() && !prediction_.unit_nodes.empty()) {
-      const auto& node = prediction_.address_node;
-      if (placement.obstacle.empty())
-        summary_.info.push_back(msg::service_placement::beside_data(name(), node));
-      else
-        summary_.warnings.push_back(
-            msg::service_placement::replaced(name(), data_nodes.front(), node, placement.obstacle));
-      if (const auto holder = status_of(state, wanted_).node; !start_node_.empty() && !holder.empty() && holder != node)
-        summary_.info.push_back(msg::service_placement::address_moves(holder, node));
-      std::erase_if(data_nodes, [&](const auto& one) { return is_listed(prediction_.unit_nodes, one); });
-      // With --local-files, the user has accepted that each node has other data.
-      if (!data_nodes.empty())
-        (paths.empty() ? summary_.info : summary_.warnings)
-            .push_back(msg::service_placement::copies_stop(name(), join(data_nodes, ", ")));
-    }
+    if (!data_nodes.empty() && !prediction_.unit_nodes.empty())
+      report_placement(state, placement.obstacle, data_nodes, paths.empty());
     return summary_.warnings.size() > warnings_before;
+  }
+
+  /// `is_accepted` means that --local-files covers all data, so the user knows that the nodes have different data.
+  void report_placement(const Observation& state, const UserMessage& obstacle, Names data_nodes, bool is_accepted) {
+    namespace text = msg::service_placement;
+    const auto& node = prediction_.address_node;
+    if (obstacle.empty())
+      summary_.info.push_back(text::beside_data(name(), node));
+    else
+      summary_.warnings.push_back(text::replaced(name(), data_nodes.front(), node, obstacle));
+    if (const auto holder = status_of(state, wanted_).node; !start_node_.empty() && !holder.empty() && holder != node)
+      summary_.info.push_back(text::address_moves(holder, node));
+    std::erase_if(data_nodes, [&](const auto& one) { return is_listed(prediction_.unit_nodes, one); });
+    if (data_nodes.empty()) return;
+    const auto advice = is_new() && obstacle.empty() ? text::choose_other() : UserMessage();
+    (is_accepted ? summary_.info : summary_.warnings)
+        .push_back(join_messages({text::copies_stop(name(), join(data_nodes, ", ")), advice}, "\n"));
   }
 
   Step after_check(const Observation& state, NodeReports reports) {

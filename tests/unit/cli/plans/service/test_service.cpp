@@ -483,6 +483,7 @@ TEST_CASE("A new service starts on the node where it runs beside its data") {
   SECTION("the copy on a node that does not search for data counts too") {
     cluster.reports["n2"].data_units.reset();
     add_and_expect("n2");
+    CHECK(cluster.said(msg::service_placement::not_searched).argument("node") == verbatim("n2"));
   }
   SECTION("a copy without data does not move the address") {
     cluster.reports = {{"n2", {.states = running.states, .data_units = Names()}}};

@@ -1,0 +1,1 @@
+relevo_fuzz(service_protocol SOURCES fuzz_service_protocol.cpp DEPS relevo_cli_plans_service nlohmann_json::nlohmann_json)
