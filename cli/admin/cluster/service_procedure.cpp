@@ -75,7 +75,10 @@ int update_service(session::Session& session, const std::string& name, const ser
 int remove_service(session::Session& session, const std::string& name, service::Mode mode) {
   if (mode == service::Mode::apply) return run_procedure(session, *service::removal(name));
   const auto found = service::find_service(session.document(), name);
-  return found ? show_plan(session, service::delete_service(session.document(), *found)) : print_error(found.error());
+  if (!found) return print_error(found.error());
+  auto deletion = service::deletion_of(session.document(), *found);
+  for (const auto& warning : deletion.warnings) print_warning(warning);
+  return show_plan(session, std::move(deletion.operations));
 }
 
 }  // namespace relevo::cli::cluster_admin

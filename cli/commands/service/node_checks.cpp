@@ -57,11 +57,11 @@ Result<LocalPart> plan_local_part(const io::Root& root, const service::NodeReque
                                   const service::UnitSets& sets = {}) {
   const auto local = doctor::read_local_cib(root);
   if (!local.document || local.node.empty()) return fail(local.error);
+  const auto now = io::local_now();
   const auto change = order.action == service::NodeAction::check
-                          ? service::add_service(*local.document, order.request, metadata::ask_agent, {}, sets)
+                          ? service::add_service(*local.document, order.request, metadata::ask_agent, {}, sets, now)
                           : edit::EditResult();
   if (!change.errors.empty()) return fail(change.errors.front());
-  const auto now = io::local_now();
   const auto planned = cib::apply(*local.document, {change.operations, "", "", "", now.at});
   if (!planned) return pass(planned.error());
   remove_temporary_bans(planned->document);

@@ -194,8 +194,10 @@ void remove_service(const ServiceCall& call, const std::string& name, const std:
     if (!found) return pass(found.error());
     PlannedChange planned;
     planned.equivalent_command = command;
+    const auto deletion = service::deletion_of(read.document, *found);
+    planned.warnings = deletion.warnings;
     auto preview = service_preview(call, read.document, status::conditions_of(read.snapshot, call.services.root, now),
-                                   service::delete_service(read.document, *found), std::move(planned));
+                                   deletion.operations, std::move(planned));
     return preview ? Result<json>(std::move(preview->body)) : pass(preview.error());
   });
 }

@@ -78,7 +78,6 @@ struct NodeReport {
   /// For `check`: the resources of the units that have such data, also if it is accepted. Release 0.4.0 sends none.
   std::optional<Names> data_units{};
   Names known_options{};  ///< the names of the options that the node's release reads; encode_report() adds them
-  bool is_legacy = false;
 };
 
 /// The reports by node. For a node that has not answered, the cause is the only problem.

@@ -189,7 +189,7 @@ class Update final : public procedure::StepMachine {
   Result<Target> derive(const Observation& state, const edit::AddressProbe& probe = {}) {
     auto current = service_of(state.document(), request_);
     if (!current) return pass(current.error());
-    auto change = add_service(state.document(), request_, environment_.load_metadata, probe, sets_);
+    auto change = add_service(state.document(), request_, environment_.load_metadata, probe, sets_, state.now());
     if (!change.errors.empty()) return fail(ErrorKind::invalid, join_messages(change.errors, "\n"));
     auto applied = cib::apply(state.document(), {change.operations, "", "", "", state.now().at});
     if (!applied) return pass(applied.error());
@@ -275,6 +275,7 @@ class Update final : public procedure::StepMachine {
     const auto target = derive(state);
     if (!target) return failure_step(target.error());
     summary_.add_node_warnings(checked_);
+    std::ranges::copy(target->change.info, std::back_inserter(summary_.info));
     if (target->change.operations.empty()) summary_.info.push_back(msg::service::already_added(name()));
     summary_.info.push_back(msg::service::checked(join(wanted_.definition.units, ", "), join(prediction_.nodes, ", ")));
     summary_.add_units(target->document, wanted_, sets_);

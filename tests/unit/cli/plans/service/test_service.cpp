@@ -69,7 +69,7 @@ void add_to(cib::Document& document, const Request& request) {
 
 void remove_from(cib::Document& document, const std::string& name) {
   apply_to(document, stop_service(document, find_service(document, name).value()));
-  apply_to(document, delete_service(document, find_service(document, name).value()));
+  apply_to(document, deletion_of(document, find_service(document, name).value()).operations);
 }
 
 /// Returns the answer of relevo-hostd in which n1 reports an enabled and running unit, and n2 replies with `second`.
