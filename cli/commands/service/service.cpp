@@ -1,8 +1,6 @@
 // The subcommands of `relevo service`. cli/plans/service has their procedures.
 #include "cli/commands/service/service.hpp"
 
-#include <unistd.h>
-
 #include <nlohmann/json.hpp>
 
 #include "cli/admin/cluster/service_procedure.hpp"
@@ -20,7 +18,6 @@
 #include "common/io/local_time.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_update.hpp"
-#include "common/message/codes/vip_command.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::service_command {
@@ -137,12 +134,6 @@ std::string report_for(std::string_view request) {
   return service::encode_report(report ? *report : service::NodeReport{{report.error().reason}});
 }
 
-int run_on_node(const Arguments& args) {
-  if (::geteuid() != 0) return print_error({msg::vip_command::root_required(), ErrorKind::permission});
-  print_line(report_for(args.words()[0]));
-  return exit_ok;
-}
-
 }  // namespace
 
 CommandTable commands() {
@@ -190,11 +181,6 @@ void add_handlers(hostd::Handlers& handlers) {
   handlers.add(hostd::ops.service, [](const nlohmann::json& request, const hostd::Respond<hostd::Text>& respond) {
     respond({report_for(resmgr::write_json(request))});
   });
-}
-
-Command node_command() {
-  return Command("service-node", "", run_on_node,
-                 Usage("REQUEST", 1, 1, "Check or change a unit on this host for relevo-hostd."));
 }
 
 }  // namespace relevo::cli::service_command
