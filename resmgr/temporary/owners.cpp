@@ -62,8 +62,8 @@ std::vector<Holding> read_holdings(const cib::Document& document,
     auto found = std::ranges::find_if(
         holdings, [&](const Holding& one) { return one.owner == record.owner && one.purpose == record.purpose; });
     if (found == holdings.end())
-      found = holdings.insert(
-          found, {record.owner, record.purpose, record.service, fate_of(document, record, reports, fences)});
+      found = holdings.insert(found, {record.owner, record.purpose, "", fate_of(document, record, reports, fences)});
+    if (!record.service.empty()) found->service = record.service;
     found->settings.push_back(std::move(setting));
   }
   return holdings;

@@ -22,6 +22,7 @@
 #include "resmgr/procedure/restart.hpp"
 #include "resmgr/procedure/sequence.hpp"
 #include "resmgr/scheduler/input/evaluated.hpp"
+#include "resmgr/temporary/claim.hpp"
 
 namespace relevo::cli::service {
 namespace {
@@ -44,6 +45,7 @@ struct RoleEdit {
   bool stops = false;
   /// The addresses of this service keep running without its clone, until an edit starts the clone again.
   const Service* detached = nullptr;
+  bool is_for_restart = false;  ///< a later edit of the same command starts the primitives again
 
   [[nodiscard]] procedure::Operations operations(const cib::Document& document) const {
     edit::Draft draft(document);
@@ -51,7 +53,11 @@ struct RoleEdit {
       if (const auto primitive = resource_element(draft.document(), id))
         stops ? set_role(draft, primitive, "Stopped") : enable(draft, primitive);
     if (detached != nullptr) set_clone_colocations(draft.document(), *detached, stops ? "0" : "INFINITY");
-    return draft.operations();
+    auto change = draft.operations();
+    if (is_for_restart)
+      return temporary::with_claim(std::move(change), {temporary::Purpose::restart, detached->definition.name});
+    if (stops) std::ranges::move(temporary::keep_stopped(document, primitives), std::back_inserter(change));
+    return change;
   }
 
   /// Returns the part of a sequence that commits the edit.
@@ -195,7 +201,7 @@ class Lifecycle final : public procedure::StepMachine {
     std::ranges::stable_partition(nodes, [&](const auto& node) { return node != before_.node; });
     info_.push_back(msg::service_lifecycle::rolling_restart_plan(name(), join(nodes, ", ")));
     // A shared address stays on its node. The health checks would move it while the units are down, so they stop too.
-    RoleEdit detach{state.now(), {}, true, service_to_detach(document, conditions)};
+    RoleEdit detach{state.now(), {}, true, service_to_detach(document, conditions), /*is_for_restart=*/true};
     for (const auto& id : parts_)
       if (top_level_id(document, id) != subject().clone_id && !state.active(id).empty())
         detach.primitives.push_back(id);

@@ -10,6 +10,7 @@
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_update.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
+#include "resmgr/temporary/claim.hpp"
 
 namespace relevo::cli::service {
 namespace {
@@ -56,7 +57,8 @@ class Removal final : public procedure::StepMachine {
     // This also applies if another client has enabled a resource again.
     if (auto operations = stop_service(document, service); !operations.empty()) {
       stage_ = Stage::disabling;
-      return commit_step_for(std::move(operations));
+      return commit_step_for(
+          temporary::with_claim(std::move(operations), {temporary::Purpose::service_removal, name_}));
     }
     if (stage_ != Stage::stopping) {
       stage_ = Stage::stopping;

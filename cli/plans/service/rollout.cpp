@@ -13,6 +13,7 @@
 #include "resmgr/procedure/failed_action.hpp"
 #include "resmgr/procedure/procedure.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
+#include "resmgr/temporary/claim.hpp"
 
 namespace relevo::cli::service {
 namespace {
@@ -126,6 +127,9 @@ Step Rollout::commit(const procedure::Observation& state) {
     for (const auto& [node, ids] : failed_resources(state, phase.resources))
       cleanups_[node] = {.action = NodeAction::cleanup, .resources = ids};
   stage_ = Stage::committing;
+  if (phase.kind == Phase::Kind::stop)
+    *operations =
+        temporary::with_claim(std::move(*operations), {temporary::Purpose::service_update, current_.definition.name});
   return commit_step_for(std::move(*operations));
 }
 

@@ -144,7 +144,7 @@ def lost_coordinator(lab: Lab) -> None:
     shell(lab, "nodo1", "systemctl stop relevo-update-coordinator")
     expect(wait_until("the status names a command", named_commands) == ["relevo cluster update --resume"], "a stopped coordinator needs a resume")
     update(lab, "nodo2", "--status", "--resume", status=1)
-    start_and_disconnect(lab, "nodo1", "--resume")
+    shell(lab, "nodo1", "setsid relevo cluster update --resume >/dev/null 2>&1 </dev/null &")
     wait_until("the new coordinator owns the standby", lambda: not named_commands())
     lab.lab("power-off", "nodo1")
     wait_until("the status names the end of the standby", lambda: any("node unstandby nodo2" in one for one in named_commands()), 60)
