@@ -161,12 +161,12 @@ void UnitRunner::record_upgrade(const Run& run) {
   table_->upgrades.erase(run.main);
   if (wait) table_->upgrades.emplace(run.main, *wait);
   const auto unit = table_->configured.find(run.main);
-  if (!wait || unit == table_->configured.end() || unit->second.service.empty()) return;
-  // The health checks of the service tolerate failures while this file is recent.
-  const auto marker = model::upgrade_marker(unit->second.service);
-  if (loop_.now() - wait->since < executor::UpgradeWait::limit &&
-      io::make_directories(marker.substr(0, marker.rfind('/'))))
-    (void)io::write_file_durably(marker, "", 0644);
+  if (!wait || unit == table_->configured.end() || loop_.now() - wait->since >= executor::UpgradeWait::limit) return;
+  // A health check tolerates failures while its file is recent. The file has the name of the check's resource, because
+  // an agent does not receive the meta attributes of its resource.
+  for (const auto& check : unit->second.health_checks)
+    if (const auto marker = model::upgrade_marker(check); io::make_directories(marker.substr(0, marker.rfind('/'))))
+      (void)io::write_file_durably(marker, "", 0644);
 }
 
 void UnitRunner::call(executor::RunToken token, const executor::ServiceOperation::Request& request) {

@@ -27,8 +27,8 @@ std::vector<std::string> unit_members(std::string_view type, std::string_view at
   return members;
 }
 
-std::string upgrade_marker(std::string_view service) {
-  std::string name(service);
+std::string upgrade_marker(std::string_view check_id) {
+  std::string name(check_id);
   std::ranges::replace(name, '/', '_');
   return "/run/relevo/upgrading/" + name;
 }

@@ -20,7 +20,8 @@ inline constexpr const char* units_variable = "CRM_meta_relevo_units";
 /// Returns the full names of the resource's own unit, followed by those of the other members in `attribute`.
 [[nodiscard]] std::vector<std::string> unit_members(std::string_view type, std::string_view attribute);
 
-/// Returns the file that the resource manager rewrites while a package upgrade has stopped the service.
-[[nodiscard]] std::string upgrade_marker(std::string_view service);
+/// Returns the file that the resource manager rewrites while a package upgrade has stopped the service of a health
+/// check.
+[[nodiscard]] std::string upgrade_marker(std::string_view check_id);
 
 }  // namespace relevo::model

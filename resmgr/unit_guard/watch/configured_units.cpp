@@ -9,38 +9,60 @@
 #include "resmgr/model/service_attribute.hpp"
 #include "resmgr/model/service_units.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
+#include "resmgr/scheduler/input/evaluated.hpp"
 
 namespace relevo::unit_guard {
 namespace {
 
-void add_primitive(const pugi::xml_node& primitive, ConfiguredUnits& units) {
+using Primitives = std::vector<pugi::xml_node>;
+
+/// Returns whether a health check fails when the unit is stopped.
+bool is_check_of(const pugi::xml_node& check, const pugi::xml_node& unit) {
+  const auto service = cib::ResourceView(check).own_meta(model::service_attribute);
+  if (!service.empty()) return service == cib::ResourceView(unit).own_meta(model::service_attribute);
+  // The administrator has created this check.
+  const auto group = check.parent();
+  const auto group_service = cib::ResourceView(group).own_meta(model::service_attribute);
+  return std::string_view(group.name()) == "group" &&
+         (group == unit.parent() ||
+          (!group_service.empty() && group_service == cib::ResourceView(unit).own_meta(model::service_attribute)));
+}
+
+void add_primitive(const pugi::xml_node& primitive, const Primitives& checks, LocalTime now, ConfiguredUnits& units) {
   const cib::ResourceView view(primitive);
   if (!model::agent_class(view.agent_class()).uses_systemd) return;
   const auto attribute = view.own_meta(model::units_attribute);
   auto members = model::unit_members(view.type(), attribute);
   auto& unit = units[members.front()];
   unit.resources.emplace_back(xml::attribute_or(primitive, "id"));
+  for (const auto& check : checks)
+    if (is_check_of(check, primitive)) unit.health_checks.emplace_back(xml::attribute_or(check, "id"));
   if (unit.is_guarded) return;
   unit.is_guarded = !attribute.empty() && view.agent_class() == "systemd" && model::can_be_member(members.front());
   if (!unit.is_guarded) members.resize(1);
   unit.members = std::move(members);
-  unit.service = view.own_meta(model::service_attribute);
-  unit.is_managed = parse_bool(view.meta("is-managed")).value_or(true);
+  unit.is_managed = parse_bool(scheduler::EvaluatedResource(primitive, now).meta("is-managed")).value_or(true);
 }
 
-void add_resources(const pugi::xml_node& parent, ConfiguredUnits& units) {
+void add_resources(const pugi::xml_node& parent, Primitives& primitives) {
   for (const auto& child : parent.children()) {
     const std::string_view tag = child.name();
-    if (tag == "primitive") add_primitive(child, units);
-    if (tag == "group" || tag == "clone" || tag == "master") add_resources(child, units);
+    if (tag == "primitive") primitives.push_back(child);
+    if (tag == "group" || tag == "clone" || tag == "master") add_resources(child, primitives);
   }
 }
 
 }  // namespace
 
-ConfiguredUnits configured_units(const cib::Document& document) {
+ConfiguredUnits configured_units(const cib::Document& document, LocalTime now) {
   ConfiguredUnits units;
-  add_resources(document.section("resources"), units);
+  Primitives primitives, checks;
+  add_resources(document.section("resources"), primitives);
+  std::ranges::copy_if(primitives, std::back_inserter(checks), [](const pugi::xml_node& primitive) {
+    const cib::ResourceView view(primitive);
+    return view.provider() == "relevo" && view.type() == "healthcheck";
+  });
+  for (const auto& primitive : primitives) add_primitive(primitive, checks, now, units);
   // A guard tests the permission of one unit, so a second owner could not start the member.
   std::set<std::string> taken;
   for (auto& entry : units)

@@ -13,9 +13,9 @@ namespace relevo::unit_guard {
 
 /// A unit that resources name as their type.
 struct ConfiguredUnit {
-  std::vector<std::string> resources;  ///< several resources can run the same unit on different nodes
-  std::vector<std::string> members;    ///< the first one is the unit itself
-  std::string service;                 ///< the name of its service, or empty
+  std::vector<std::string> resources;      ///< several resources can run the same unit on different nodes
+  std::vector<std::string> members;        ///< the first one is the unit itself
+  std::vector<std::string> health_checks;  ///< the IDs of the health checks in its service or its group
   bool is_guarded = false;
   bool is_managed = true;
 };
@@ -23,7 +23,8 @@ struct ConfiguredUnit {
 using ConfiguredUnits = std::map<std::string, ConfiguredUnit>;
 
 /// Returns the units of all resources. No unit is a member of two of them.
-[[nodiscard]] ConfiguredUnits configured_units(const cib::Document& document);
+[[nodiscard]] ConfiguredUnits configured_units(const cib::Document& document,
+                                               LocalTime now = {WallTime{}, std::chrono::seconds{}});
 /// Returns the guards that each node needs for those units.
 [[nodiscard]] Requirements requirements_of(const ConfiguredUnits& units);
 

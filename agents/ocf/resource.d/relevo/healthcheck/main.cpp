@@ -64,29 +64,49 @@ Status probe_command(const health::Check& check) {
   return status == 0 ? Status() : fail(msg::health_check::command_failed(status));
 }
 
-Status attempt(const health::Check& check) {
-  if (check.kind == Kind::command) return probe_command(check);
-  if (const auto target = parse_ip(check.address, check.port))
-    return check.is_http() ? probe_http(check, *target, attempt_timeout(check))
-                           : net::probe_tcp(*target, attempt_timeout(check));
-  using Local = tracker::BuiltinCheck::Kind;
-  const bool is_file = check.kind == Kind::file;
+Status probe_process(const health::Check& check) {
   // A process that is given by its path is left to pidof, as in the tracker.
   const bool passed =
-      !is_file && check.argument.find('/') != std::string::npos
+      check.argument.find('/') != std::string::npos
           ? probe_command({.kind = Kind::command, .argument = health::tracker_script(check)}).has_value()
-          : run_local_check({is_file ? Local::file : Local::process, check.argument});
-  if (passed) return {};
-  return fail(is_file ? msg::health_check::file_missing(check.argument)
-                      : msg::health_check::process_missing(check.argument));
+          : run_local_check({tracker::BuiltinCheck::Kind::process, check.argument});
+  return passed ? Status() : fail(msg::health_check::process_missing(check.argument));
+}
+
+Status probe_file(const health::Check& check) {
+  const bool passed = run_local_check({tracker::BuiltinCheck::Kind::file, check.argument});
+  return passed ? Status() : fail(msg::health_check::file_missing(check.argument));
+}
+
+Status attempt(const health::Check& check) {
+  const auto target = parse_ip(check.address, check.port).value_or(Address());
+  switch (check.kind) {
+    case Kind::http:
+    case Kind::https:
+      return probe_http(check, target, attempt_timeout(check));
+    case Kind::tcp:
+      return net::probe_tcp(target, attempt_timeout(check));
+    case Kind::process:
+      return probe_process(check);
+    case Kind::file:
+      return probe_file(check);
+    case Kind::command:
+      break;
+  }
+  return probe_command(check);
+}
+
+/// Returns the ID of the resource, without the number of a clone instance.
+std::string resource_id(const Call& call) {
+  const auto instance = call.instance();
+  return instance.substr(0, instance.find(':'));
 }
 
 /// Returns whether a package upgrade has stopped the service. A marker that the resource manager left behind expires.
 bool is_being_upgraded(const Call& call) {
   constexpr std::time_t lifetime_seconds = 60;
-  const auto service = call.meta("relevo_service");
   struct stat marker{};
-  return service && ::stat(model::upgrade_marker(*service).c_str(), &marker) == 0 &&
+  return ::stat(model::upgrade_marker(resource_id(call)).c_str(), &marker) == 0 &&
          std::abs(std::time(nullptr) - marker.st_mtime) <= lifetime_seconds;
 }
 
@@ -94,8 +114,7 @@ bool is_being_upgraded(const Call& call) {
 void pause_between_attempts(std::chrono::milliseconds time) { ::poll(nullptr, 0, static_cast<int>(time.count())); }
 
 std::string state_file(const Call& call) {
-  const auto instance = call.instance();
-  return fmt::format("{}/healthcheck-{}.state", call.state_folder(), instance.substr(0, instance.find(':')));
+  return fmt::format("{}/healthcheck-{}.state", call.state_folder(), resource_id(call));
 }
 
 Answer file_error(const std::string& path) {
@@ -145,8 +164,11 @@ Answer monitor(const Call& call) {
 }  // namespace
 
 int main(int argc, char** argv) {
-  if (argc == 3 && std::string_view(argv[1]) == check_once_argument)
-    return health::parse_check(argv[2], health::loopback_address).and_then(attempt) ? 0 : 1;
+  if (argc >= 2 && std::string_view(argv[1]) == check_once_argument) {
+    const auto check =
+        argc == 3 ? health::parse_check(argv[2], health::loopback_address) : check_of(Call::from_environment(argv[1]));
+    return check.and_then(attempt) ? 0 : 1;
+  }
   return run_agent(argc, argv, metadata(),
                    {{"start", start}, {"stop", stop}, {"monitor", monitor}, {"validate-all", validate}});
 }
