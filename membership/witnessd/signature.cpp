@@ -11,6 +11,7 @@
 
 #include "common/base/bytes.hpp"
 #include "common/base/text.hpp"
+#include "common/base/url.hpp"
 
 namespace relevo::witness {
 namespace {
@@ -30,18 +31,11 @@ Bytes hmac(const Bytes& key, std::string_view text) {
   return result;
 }
 
-std::size_t start_of_host(std::string_view url) {
-  const auto scheme = url.find("://");
-  return scheme == std::string_view::npos ? 0 : scheme + 3;
-}
-
-std::size_t start_of_path(std::string_view url) { return std::min(url.find('/', start_of_host(url)), url.size()); }
+std::size_t start_of_path(std::string_view url) { return url.size() - split_url(url).rest.size(); }
 
 }  // namespace
 
-std::string host_of(std::string_view url) {
-  return to_lower(url.substr(0, start_of_path(url)).substr(start_of_host(url)));
-}
+std::string host_of(std::string_view url) { return to_lower(split_url(url).authority); }
 
 std::string object_url(std::string_view location, std::string_view name) {
   std::string url(location.substr(0, start_of_path(location)));
