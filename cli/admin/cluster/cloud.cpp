@@ -9,18 +9,6 @@
 
 namespace relevo::cli::cluster_admin {
 
-Status check_plain_address(const std::string& address) {
-  const auto* cloud = local_cloud(io::find_root(""));
-  if (cloud == nullptr || cloud->via.empty()) return {};
-  const auto preparation = cloud->via.starts_with("probe")  ? msg::cloud::prepare_probe()
-                           : cloud->via.starts_with("hook") ? msg::cloud::prepare_hook()
-                           : cloud->name == "aws"           ? msg::cloud::prepare_aws()
-                                                            : msg::cloud::prepare_token();
-  // Only ARP uses the prefix length of a subnet.
-  return fail(
-      msg::cloud::arp_unusable(cloud->title, address.substr(0, address.find('/')), preparation, cloud->via, address));
-}
-
 std::string with_cloud_timers(const io::Root& root, const std::string& text, bool has_fencing) {
   const auto* cloud = local_cloud(root);
   const auto parsed = config::parse_cluster_config(text, "");

@@ -20,11 +20,11 @@
 #include "common/message/codes/vip_command.hpp"
 #include "common/net/host.hpp"
 #include "resmgr/cib/node_membership.hpp"
-#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
 #include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/model/stored_secret.hpp"
+#include "resmgr/scheduler/input/evaluated.hpp"
 
 namespace relevo::cli::vip {
 namespace {
@@ -78,9 +78,10 @@ bool is_member(const cib::Document& document, const std::string& node) {
 /// A stopped address does not have its port open, so the test on the nodes would miss it.
 Status check_port_is_unused(const Routing& routing, const cib::Document& document) {
   for (const auto& other : edit::virtual_addresses_in(document.section("resources")))
-    if (const auto via = model::parse_via(cib::ResourceView(other.primitive).parameter(model::via_parameter));
-        via && via->probe_port != 0 && via->probe_port == routing.via.probe_port)
-      return fail(ErrorKind::exists, msg::via::port_taken(via->probe_port, other.text));
+    for (const auto& text : scheduler::possible_parameters(other.primitive, model::via_parameter))
+      if (const auto via = model::parse_via(text);
+          via && via->probe_port != 0 && via->probe_port == routing.via.probe_port)
+        return fail(ErrorKind::exists, msg::via::port_taken(via->probe_port, other.text));
   return {};
 }
 

@@ -81,8 +81,4 @@ Result<NewAddress> new_address(const AddressSettings& settings, const HostFacts&
                     std::move(warnings)};
 }
 
-NewResource new_address(const AddressArgument& address, QuorumNeed need) {
-  return new_address({address, need}, {nullptr, true}, Refusal::never)->resource;
-}
-
 }  // namespace relevo::edit::vip

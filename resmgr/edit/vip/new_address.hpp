@@ -62,7 +62,4 @@ struct NewAddress {
 /// Returns the IPaddr2 resource for the address. Errors: invalid.
 Result<NewAddress> new_address(const AddressSettings& settings, const HostFacts& host, Refusal refusal);
 
-/// Returns the settings of the IPaddr2 resource for the address.
-[[nodiscard]] NewResource new_address(const AddressArgument& address, QuorumNeed need);
-
 }  // namespace relevo::edit::vip
