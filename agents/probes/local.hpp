@@ -9,7 +9,8 @@
 
 namespace relevo::agents {
 
-/// With this argument and the text of a check, ocf:relevo:healthcheck makes one attempt. It exits 0 if that passes.
+/// With this argument, ocf:relevo:healthcheck makes one attempt, and exits 0 if that passes. The check is in the next
+/// argument, or else in the parameters of the agent.
 inline constexpr const char* check_once_argument = "check-once";
 
 /// Runs a carrier, file or process check, and returns whether it passes.

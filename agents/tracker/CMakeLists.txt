@@ -1,1 +1,1 @@
-relevo_library(agents_tracker PURE DEPS relevo_common_base)
+relevo_library(agents_tracker PURE DEPS relevo_common_base relevo_common_health relevo_resmgr_model)

@@ -6,7 +6,10 @@
 
 #include "agents/tracker/builtin_check.hpp"
 #include "common/base/text.hpp"
+#include "common/health/check.hpp"
+#include "common/message/codes/health_check.hpp"
 #include "common/message/codes/tracker.hpp"
+#include "resmgr/model/check_secrets.hpp"
 
 namespace relevo::agents::tracker {
 namespace {
@@ -60,6 +63,27 @@ Result<Check> read_check(const std::string& parameter, const std::string& text) 
   }
   if (check.timeout == Duration{}) check.timeout = check.interval;
   return check;
+}
+
+/// Reads what a check does, from either of the two parameters that can define it.
+Status read_check_action(Check& check, const std::map<std::string, std::string>& parameters) {
+  const auto typed = parameters.find(health::typed_check_prefix + check.name);
+  const auto script = parameters.find(health::script_prefix + check.name);
+  const bool is_typed = typed != parameters.end();
+  if (is_typed && script != parameters.end())
+    return fail(ErrorKind::invalid, msg::health_check::parameter_conflict(script->first));
+  if (!is_typed && (script == parameters.end() || trim(script->second).empty()))
+    return fail(ErrorKind::invalid, msg::tracker::script_missing("check-" + check.name, check.name));
+  const auto action = is_typed ? health::parse_check(typed->second, health::loopback_address)
+                               : health::check_from_script(script->second);
+  if (!action) return invalid_value(typed->first, model::without_check_secrets(typed->first, typed->second));
+  if (health::type_of(*action).command_prefix)
+    check.script = health::tracker_script(*action);
+  else
+    check.agent_check = health::check_text(*action, health::loopback_address);
+  check.has_secret_name = !is_typed && !health::is_numbered_name(check.name, health::check_name(*action)) &&
+                          model::without_check_secrets(script->first, script->second) != script->second;
+  return {};
 }
 
 Result<Instance> read_instance(const std::string& parameter, const std::string& text) {
@@ -167,10 +191,7 @@ Result<Rules> read_rules(const std::map<std::string, std::string>& parameters) {
     if (name.starts_with("check-")) {
       auto check = read_check(name, text);
       if (!check) return pass(check.error());
-      const auto script = parameters.find("script-" + check->name);
-      if (script == parameters.end() || trim(script->second).empty())
-        return fail(ErrorKind::invalid, msg::tracker::script_missing(name, check->name));
-      check->script = script->second;
+      if (const auto done = read_check_action(*check, parameters); !done) return pass(done.error());
       const auto builtin = parse_builtin_check(check->script);
       check->requires_file = builtin && builtin->kind == BuiltinCheck::Kind::file && !builtin->is_negated;
       rules.checks.emplace(check->name, std::move(*check));

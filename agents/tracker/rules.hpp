@@ -14,11 +14,14 @@ namespace relevo::agents::tracker {
 /// The largest weight. A tracked file that subtracts this many points forbids the address on the node.
 constexpr std::int64_t max_weight = 254;
 
-/// A health check. The parameter `script-NAME` holds the command, and `check-NAME` holds the options, such as
+/// A health check. The parameter `relevo_check-NAME` holds its text, or `script-NAME` holds a command.
+/// `check-NAME` holds the options, such as
 /// `interval=2 timeout=2 fall=1 rise=1 init-fail sleeps user=root`.
 struct Check {
   std::string name, script;
-  std::string user;                             ///< empty: the same default as for a Script
+  std::string agent_check;       ///< the text of a check that ocf:relevo:healthcheck runs in place of `script`
+  bool has_secret_name = false;  ///< the name may have been derived from a secret, if `relevo vip` has chosen it
+  std::string user;              ///< empty: the same default as for a Script
   Duration interval = std::chrono::seconds(1);  ///< from the start of one run to the start of the next
   Duration timeout{0};                          ///< defaults to the interval
   std::uint32_t fall = 1, rise = 1;             ///< consecutive failures or successes that change the state

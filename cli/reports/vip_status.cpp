@@ -12,13 +12,13 @@
 #include "common/message/codes/vip_command.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/assignment_notices.hpp"
-#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
 #include "resmgr/explain/verify_safety.hpp"
 #include "resmgr/model/via.hpp"
+#include "resmgr/scheduler/input/evaluated.hpp"
 #include "resmgr/status/cluster_view.hpp"
 #include "resmgr/status/dashboard.hpp"
 
@@ -119,8 +119,12 @@ std::vector<VipStatus> vip_statuses(session::Session& session) {
       continue;
     const auto addresses = edit::virtual_addresses_in(*resource);
     VipStatus one{addresses.empty() ? row.id : addresses.front().text, row.id, row.node, row.state, row.since};
-    if (is_copy) one.address = cib::ResourceView(*resource).parameter("ip");
-    one.via = cib::ResourceView(*resource).parameter(model::via_parameter);
+    const auto parameter = [&](const char* name) {
+      return scheduler::parameter_on(document, *resource, name, row.node, io::local_now());
+    };
+    // Rules can select one of several addresses.
+    if (is_copy || (addresses.size() > 1 && !parameter("ip").empty())) one.address = parameter("ip");
+    one.via = parameter(model::via_parameter);
     add_confirmation(document, board, one);
     one.unit_id = edit::vip::failover_unit_id(document, row.id);
     if (!out.empty() && out.back().unit_id == one.unit_id) {
@@ -129,8 +133,10 @@ std::vector<VipStatus> vip_statuses(session::Session& session) {
       out.push_back(std::move(one));
       continue;
     }
-    for (const auto& script : edit::vip::checks_of(document, one.unit_id))
-      one.checks.push_back(edit::vip::check_display_name(script));
+    for (const auto& check : edit::vip::checks_of(document, one.unit_id))
+      one.checks.push_back(edit::vip::check_display_name(check));
+    for (const auto& check : edit::vip::service_checks_of(document, one.id))
+      one.checks.push_back(edit::vip::check_display_name(check, one.address));
     one.priorities = edit::vip::node_priorities(document, row.id);
     for (auto& entry : one.priorities)
       for (const auto& node : board.nodes)

@@ -16,13 +16,28 @@ namespace {
 
 using Kind = Check::Kind;
 
-/// The order is that of Check::Kind.
-constexpr std::array<std::string_view, 6> kind_names{"http", "https", "tcp", "process", "file", "command"};
-/// A tracker of release 0.3.0 passes an HTTP check to a shell. This prefix makes it fail there, and run nothing.
-constexpr std::string_view http_script_prefix = "false # ";
-constexpr std::string_view tcp_script_prefix = "nc -z -n ";
+using Operand = CheckType::Operand;
 
-std::string_view name_of(Kind kind) { return kind_names.at(static_cast<std::size_t>(kind)); }
+/// The order is that of Check::Kind. ocf:relevo:healthcheck has the probe for each type.
+constexpr std::array check_types{
+    CheckType{Kind::http, "http", Operand::url, "PATH|URL"},
+    CheckType{Kind::https, "https", Operand::url, "PATH|URL"},
+    CheckType{Kind::tcp, "tcp", Operand::port, "PORT", "nc -z -n "},
+    CheckType{Kind::process, "process", Operand::word, "NAME", "pidof "},
+    // A restarting service is briefly unavailable, but a file is removed on purpose.
+    CheckType{Kind::file, "file", Operand::path, "PATH", "test -e ", 1},
+    CheckType{Kind::command, "command", Operand::command, "COMMAND", ""},
+};
+static_assert(std::ranges::is_sorted(check_types, {}, &CheckType::kind));
+
+/// In tracker_script(), this precedes the text of a check that has no equivalent command.
+constexpr std::string_view text_marker = "false # ";
+constexpr std::string_view address_separator = " at ";
+
+const CheckType* find_type(std::string_view name) {
+  const auto* found = std::ranges::find(check_types, name, &CheckType::name);
+  return found == check_types.end() ? nullptr : found;
+}
 
 std::string bracketed(const std::string& address) {
   return address.find(':') == std::string::npos ? address : "[" + address + "]";
@@ -32,11 +47,18 @@ std::optional<Address> address_of_host(const std::string& host) {
   return parse_ip(host == "localhost" ? loopback_address : host);
 }
 
-Result<Check> parse_http(Kind kind, const std::string& text, const std::string& default_address) {
+Result<Check> parse_http(const CheckType& type, const std::string& text, const std::string& default_address) {
+  if (const auto at = text.find(address_separator); at != std::string::npos) {
+    const auto ip = parse_ip(text.substr(at + address_separator.size()));
+    if (!ip) return fail(ErrorKind::invalid, msg::service::url_invalid(text));
+    auto check = parse_http(type, text.substr(0, at), ip_text(*ip));
+    return check && check->host.empty() ? fail(ErrorKind::invalid, msg::service::url_invalid(text)) : check;
+  }
   const bool lacks_host = text.starts_with('/') || text.starts_with(':');
-  const auto target = parse_probe_target(lacks_host ? fmt::format("{}://host{}", name_of(kind), text) : text);
+  const auto target = parse_probe_target(lacks_host ? fmt::format("{}://host{}", type.name, text) : text);
   if (!target || target->path.empty()) return fail(ErrorKind::invalid, msg::service::url_invalid(text));
-  if (kind == Kind::https && !target->uses_tls) return fail(ErrorKind::invalid, msg::health_check::url_lacks_tls(text));
+  if (type.kind == Kind::https && !target->uses_tls)
+    return fail(ErrorKind::invalid, msg::health_check::url_lacks_tls(text));
   Check check{target->uses_tls ? Kind::https : Kind::http, default_address, target->port, target->path};
   // A host name only selects the virtual host. The check must not depend on a name server.
   if (const auto ip = address_of_host(target->host))
@@ -46,47 +68,58 @@ Result<Check> parse_http(Kind kind, const std::string& text, const std::string& 
   return check;
 }
 
-Result<Check> parse_tcp(const std::string& text, const std::string& default_address) {
+Result<Check> parse_port(const CheckType& type, const std::string& text, const std::string& default_address) {
   const bool lacks_host = text.find(':') == std::string::npos;
   const auto target = parse_probe_target((lacks_host ? "tcp:localhost:" : "tcp:") + text);
   const auto ip = target ? address_of_host(target->host) : std::nullopt;
   if (!ip) return fail(ErrorKind::invalid, msg::service::port_invalid(text));
-  return Check{Kind::tcp, lacks_host ? default_address : ip_text(*ip), target->port};
+  return Check{type.kind, lacks_host ? default_address : ip_text(*ip), target->port};
 }
 
 }  // namespace
 
-bool is_check_kind(std::string_view word) { return std::ranges::count(kind_names, word) != 0; }
+const CheckType& type_of(const Check& check) { return check_types.at(static_cast<std::size_t>(check.kind)); }
+
+std::string all_check_forms() {
+  std::vector<std::string> forms;
+  forms.reserve(check_types.size());
+  for (const auto& type : check_types) forms.push_back(fmt::format("'{} {}'", type.name, type.operand_syntax));
+  return join(forms, ", ");
+}
+
+bool is_check_kind(std::string_view word) { return find_type(word) != nullptr; }
 
 Result<Check> parse_check(std::string_view text, const std::string& default_address) {
-  const auto invalid = [text] { return fail(ErrorKind::invalid, msg::vip::invalid_check(text)); };
+  const auto invalid = [&text] { return fail(ErrorKind::invalid, msg::vip::invalid_check(text)); };
   text = trim(text);
   const auto name = text.substr(0, text.find(' '));
   const std::string rest(trim(text.substr(name.size())));
-  if (!is_check_kind(name) || rest.empty()) return invalid();
-  const auto kind = static_cast<Kind>(std::ranges::find(kind_names, name) - kind_names.begin());
-  if (kind == Kind::http || kind == Kind::https) return parse_http(kind, rest, default_address);
-  if (kind == Kind::tcp) return parse_tcp(rest, default_address);
+  const auto* type = find_type(name);
+  if (type == nullptr || rest.empty()) return invalid();
+  if (type->operand == Operand::url) return parse_http(*type, rest, default_address);
+  if (type->operand == Operand::port) return parse_port(*type, rest, default_address);
   // The name and the path become part of a command, so they must be one word for a shell.
   const bool is_word = rest.find_first_of(" \t\r\n|&;<>()$`\\\"'*?[]") == std::string::npos && !rest.starts_with('-');
-  if ((kind != Kind::command && !is_word) || (kind == Kind::file && !rest.starts_with('/'))) return invalid();
-  return Check{.kind = kind, .argument = rest};
+  if (type->operand != Operand::command && !is_word) return invalid();
+  if (type->operand == Operand::path && !rest.starts_with('/')) return invalid();
+  return Check{.kind = type->kind, .argument = rest};
 }
 
 std::string check_text(const Check& check, const std::string& default_address) {
-  const auto name = name_of(check.kind);
+  const auto& type = type_of(check);
   const auto address = check.address == default_address ? "" : bracketed(check.address);
-  if (check.kind == Kind::tcp) return fmt::format("tcp {}{}{}", address, address.empty() ? "" : ":", check.port);
-  if (!check.is_http()) return fmt::format("{} {}", name, check.argument);
+  if (type.operand == Operand::port)
+    return fmt::format("{} {}{}{}", type.name, address, address.empty() ? "" : ":", check.port);
+  if (type.operand != Operand::url) return fmt::format("{} {}", type.name, check.argument);
   const auto& host = check.host.empty() ? address : check.host;
   const bool is_default_port = check.port == (check.kind == Kind::https ? 443 : 80);
-  return fmt::format("{} {}{}{}", name, host.empty() ? "" : fmt::format("{}://{}", name, host),
-                     is_default_port ? "" : fmt::format(":{}", check.port), check.argument);
+  const auto text = fmt::format("{} {}{}{}", type.name, host.empty() ? "" : fmt::format("{}://{}", type.name, host),
+                                is_default_port ? "" : fmt::format(":{}", check.port), check.argument);
+  return check.host.empty() || address.empty() ? text : fmt::format("{}{}{}", text, address_separator, check.address);
 }
 
 std::vector<std::pair<std::string, std::string>> check_parameters(const Check& check) {
-  // The agent of release 0.3.0 ignores relevo_check. Without `port`, it reports an error instead of making another
-  // check.
+  // Every release has stored these two types with `port`. Another form would restart the existing checks.
   const bool uses_port = check.kind == Kind::http || check.kind == Kind::tcp;
   return {{"address", check.address},
           {"port", uses_port ? std::to_string(check.port) : ""},
@@ -115,22 +148,40 @@ Result<Check> check_from_parameters(const std::function<std::string(const char*)
 }
 
 std::string tracker_script(const Check& check) {
-  if (check.is_http()) return fmt::format("{}{}", http_script_prefix, check_text(check, loopback_address));
-  // The tracker of every release makes these three checks itself, without the named programs.
-  if (check.kind == Kind::tcp) return fmt::format("{}{} {}", tcp_script_prefix, check.address, check.port);
-  if (check.kind == Kind::process) return "pidof " + check.argument;
-  return check.kind == Kind::file ? "test -e " + check.argument : check.argument;
+  const auto& type = type_of(check);
+  if (!type.command_prefix) return fmt::format("{}{}", text_marker, check_text(check, loopback_address));
+  // The tracker recognizes these commands, and makes the checks without the named programs.
+  if (type.operand == Operand::port) return fmt::format("{}{} {}", *type.command_prefix, check.address, check.port);
+  return fmt::format("{}{}", *type.command_prefix, check.argument);
 }
 
 Check check_from_script(const std::string& script) {
-  if (script.starts_with("pidof ")) return {.kind = Kind::process, .argument = script.substr(6)};
-  if (script.starts_with("test -e ")) return {.kind = Kind::file, .argument = script.substr(8)};
-  std::string text;
-  if (script.starts_with(http_script_prefix)) text = script.substr(http_script_prefix.size());
-  if (const auto all = words(script); script.starts_with(tcp_script_prefix) && all.size() == 5)
-    text = fmt::format("tcp {}:{}", bracketed(all[3]), all[4]);
-  const auto check = parse_check(text, loopback_address);
-  return check && tracker_script(*check) == script ? *check : Check{.kind = Kind::command, .argument = script};
+  for (const auto& type : check_types) {
+    const auto prefix = type.command_prefix.value_or(text_marker);
+    if (!script.starts_with(prefix)) continue;
+    auto text = script.substr(prefix.size());
+    if (const auto all = words(text); type.command_prefix && type.operand == Operand::port && all.size() == 2)
+      text = fmt::format("{}:{}", bracketed(all[0]), all[1]);
+    const auto check =
+        parse_check(type.command_prefix ? fmt::format("{} {}", type.name, text) : text, loopback_address);
+    if (check && check->kind != Kind::command && tracker_script(*check) == script) return *check;
+  }
+  return {.kind = Kind::command, .argument = script};
+}
+
+std::string check_name(const Check& check) {
+  constexpr std::size_t max_length = 40;
+  const auto& type = type_of(check);
+  if (type.operand == Operand::url || type.operand == Operand::command) return std::string(type.name);
+  auto name = check_text(check, loopback_address).substr(0, max_length);
+  std::ranges::replace_if(name, [](char c) { return name_characters.find(c) == std::string_view::npos; }, '-');
+  return name;
+}
+
+bool is_numbered_name(std::string_view name, std::string_view stem) {
+  if (!name.starts_with(stem)) return false;
+  name.remove_prefix(stem.size());
+  return name.empty() || (name.starts_with('-') && parse_uint(name.substr(1)).has_value());
 }
 
 }  // namespace relevo::health

@@ -1,8 +1,9 @@
-// The health checks of virtual IPs and services: their syntax, and their form as parameters of ocf:relevo:healthcheck.
+// The health checks of virtual IPs and services: their types, their syntax and their stored forms.
 #pragma once
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -26,17 +27,39 @@ struct Check {
   bool operator==(const Check&) const = default;
 };
 
+/// One row of the table of types.
+struct CheckType {
+  /// What follows the name in the text of a check.
+  enum class Operand : std::uint8_t { url, port, word, path, command };
+  Check::Kind kind;
+  std::string_view name;
+  Operand operand;
+  std::string_view operand_syntax;  ///< for help texts
+  /// The start of the equivalent shell command. If there is none, only ocf:relevo:healthcheck can run the check.
+  std::optional<std::string_view> command_prefix{};
+  std::uint32_t tracker_failures = 2;  ///< the consecutive failures after which a virtual IP moves
+};
+/// Returns the row for a check.
+[[nodiscard]] const CheckType& type_of(const Check& check);
+
 /// The default address of a check that every node runs, whether or not it holds the virtual IP.
 inline constexpr const char* loopback_address = "127.0.0.1";
 /// The parameter of the agent that has the text of a check. ACLs guard it by its name, because a command runs as root.
 inline constexpr const char* check_parameter = "relevo_check";
-/// The forms of a check, for help texts.
-inline constexpr const char* check_syntax =
-    "'http PATH|URL', 'https PATH|URL', 'tcp PORT', 'process NAME', 'file PATH' or 'command COMMAND'";
+/// The tracker has the text of the check NAME in the parameter with this prefix and NAME.
+inline constexpr const char* typed_check_prefix = "relevo_check-";
+/// Without that parameter, the tracker has the result of tracker_script() in the parameter with this prefix and NAME.
+inline constexpr const char* script_prefix = "script-";
 
+/// The characters that the name of a check can have.
+inline constexpr std::string_view name_characters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-";
+
+/// Returns the forms of all types, for help texts.
+[[nodiscard]] std::string all_check_forms();
 /// Returns whether a check can start with this word.
 [[nodiscard]] bool is_check_kind(std::string_view word);
-/// Parses a check. It connects to `default_address` unless the text has an IP address or `localhost`. Errors: invalid.
+/// Parses a check. It connects to `default_address` unless the text has an IP address or `localhost`. A URL with a host
+/// name can be followed by `at ADDRESS`. Errors: invalid.
 [[nodiscard]] Result<Check> parse_check(std::string_view text, const std::string& default_address);
 /// Returns the canonical text that parse_check() reads as this check.
 [[nodiscard]] std::string check_text(const Check& check, const std::string& default_address);
@@ -46,9 +69,14 @@ inline constexpr const char* check_syntax =
 /// Reads the parameters of the agent. `value` returns an empty string for one that is not set.
 [[nodiscard]] Result<Check> check_from_parameters(const std::function<std::string(const char*)>& value);
 
-/// Returns the command under which ocf:relevo:tracker runs the check.
+/// Returns the check as a command of ocf:relevo:tracker. Release 0.4.0 knows only this form.
 [[nodiscard]] std::string tracker_script(const Check& check);
 /// Returns the check that a command of ocf:relevo:tracker stands for.
 [[nodiscard]] Check check_from_script(const std::string& script);
+
+/// Returns the name for a check. It has no part of a URL or a command, because those can contain a secret.
+[[nodiscard]] std::string check_name(const Check& check);
+/// Returns whether `name` is `stem`, or `stem` with a number as in `http-2`.
+[[nodiscard]] bool is_numbered_name(std::string_view name, std::string_view stem);
 
 }  // namespace relevo::health

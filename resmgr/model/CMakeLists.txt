@@ -1,1 +1,1 @@
-relevo_library(resmgr_model PURE DEPS relevo_common_xml relevo_common_base)
+relevo_library(resmgr_model PURE DEPS relevo_common_xml relevo_common_base relevo_common_health)

@@ -7,6 +7,7 @@
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/model/check_secrets.hpp"
 #include "resmgr/model/embedded_secrets.hpp"
 
 namespace relevo::model {
@@ -43,7 +44,8 @@ std::string without_embedded_secrets(std::string_view text) { return replace_emb
 
 UserMessage without_embedded_secrets(const UserMessage& message) {
   const auto has_secret = [](std::string_view text) { return without_embedded_secrets(text) != text; };
-  auto hidden = message.map_verbatim([](std::string_view text) { return without_embedded_secrets(text); });
+  auto hidden =
+      message.map_verbatim([](std::string_view text) { return without_embedded_secrets(without_url_queries(text)); });
   // A pattern such as `{name}={value}` forms an option that no single argument contains.
   const auto rest =
       message.map_verbatim([&](std::string_view text) { return std::string(has_secret(text) ? "x" : text); });

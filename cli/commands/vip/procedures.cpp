@@ -85,14 +85,19 @@ edit::EditResult prefer_nodes(const cib::Document& document, const std::string& 
   return change;
 }
 
-procedure::Sequence check_replacement(const std::string& id, const Words& scripts) {
+procedure::Sequence check_replacement(const std::string& id, const edit::vip::Checks& checks,
+                                      edit::vip::CheckForm form) {
   procedure::Sequence steps;
-  steps.add(commit_draft([=](edit::Draft& draft) { edit::vip::set_checks(draft, id, scripts); }));
+  steps.add(commit_draft([=](edit::Draft& draft) { edit::vip::set_checks(draft, id, checks, form); }));
   steps.add(wait_for_cluster(false));
-  if (scripts.empty()) return steps;
+  if (checks.empty()) return steps;
   add_check_rule(steps, id);
   steps.add(wait_for_cluster(false));
   return steps;
+}
+
+procedure::Sequence check_removal(const std::string& id) {
+  return check_replacement(id, {}, edit::vip::CheckForm::script);
 }
 
 Result<bool> has_settled(const procedure::Observation& state, const std::string& id, bool has_hook, WaitState wait) {
@@ -125,7 +130,7 @@ Step first_step(const cib::Document& document, const Addition& request) {
   const auto preferred = cib::apply(document, {change.operations, "", "", "", {}});
   if (!preferred) return Step::ending(pass(preferred.error()));
   edit::Draft draft(preferred->document);
-  if (!request.scripts.empty()) edit::vip::set_checks(draft, request.id, request.scripts);
+  if (!request.checks.empty()) edit::vip::set_checks(draft, request.id, request.checks, request.check_form);
   change.add(draft.operations());
   return commit_step(std::move(change.operations));
 }
@@ -133,7 +138,7 @@ Step first_step(const cib::Document& document, const Addition& request) {
 procedure::Sequence addition(const Addition& request) {
   const auto removal = std::make_shared<procedure::Sequence>();
   removal->add(std::make_shared<procedure::Procedure>(procedure::deletion({request.id})));
-  if (!request.scripts.empty()) removal->add(std::make_shared<procedure::Sequence>(check_replacement(request.id, {})));
+  if (!request.checks.empty()) removal->add(std::make_shared<procedure::Sequence>(check_removal(request.id)));
   procedure::Sequence steps(&msg::vip_command::addition_reverted, &msg::vip_command::addition_not_reverted);
   if (request.destroy_cluster) steps.add(nullptr, procedure::action(request.destroy_cluster));
   // Clients may be using an address that an earlier command has created.
@@ -141,7 +146,7 @@ procedure::Sequence addition(const Addition& request) {
             request.is_resumed || request.destroy_cluster ? nullptr : removal);
   // A timeout of these waits does not revert the addition, because an unrelated resource can keep the cluster busy.
   steps.add(wait_for_cluster(true));
-  if (!request.scripts.empty()) {
+  if (!request.checks.empty()) {
     add_check_rule(steps, request.id);
     steps.add(wait_for_cluster(true));
   }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "resmgr/edit/change.hpp"
+#include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/procedure/observation.hpp"
 #include "resmgr/procedure/sequence.hpp"
 
@@ -21,7 +22,10 @@ inline constexpr const char* incomplete_marker = "relevo-vip-incomplete";
                                             const std::vector<std::string>& list, bool no_failback);
 
 /// Returns the procedure that replaces the health checks of a primitive or group.
-[[nodiscard]] procedure::Sequence check_replacement(const std::string& id, const std::vector<std::string>& scripts);
+[[nodiscard]] procedure::Sequence check_replacement(const std::string& id, const edit::vip::Checks& checks,
+                                                    edit::vip::CheckForm form);
+/// Returns the procedure that removes them.
+[[nodiscard]] procedure::Sequence check_removal(const std::string& id);
 
 /// What `vip add` creates.
 struct Addition {
@@ -29,7 +33,9 @@ struct Addition {
   /// Returns the edit that creates the resource, or that updates it if `is_resumed` is set.
   std::function<edit::EditResult(const cib::Document&)> create;
   bool is_resumed = false;
-  std::vector<std::string> preferred_nodes, scripts;
+  std::vector<std::string> preferred_nodes;
+  edit::vip::Checks checks;
+  edit::vip::CheckForm check_form = edit::vip::CheckForm::script;
   bool no_failback = false;
   /// Set if the command has just created the cluster. The revert calls it, so that the host can still join another one.
   std::function<Status()> destroy_cluster{};

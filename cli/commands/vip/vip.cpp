@@ -7,12 +7,11 @@
 #include <ctime>
 #include <nlohmann/json.hpp>
 
-#include "cli/admin/cluster/service_procedure.hpp"
 #include "cli/admin/cluster/vip_cluster.hpp"
-#include "cli/admin/resource/run_procedure.hpp"
+#include "cli/commands/vip/check_command.hpp"
+#include "cli/commands/vip/commit.hpp"
 #include "cli/commands/vip/procedures.hpp"
 #include "cli/commands/vip/routing.hpp"
-#include "cli/diagnosis/doctor/doctor.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/hostd/protocol/loopback.hpp"
 #include "cli/plans/service/configuration.hpp"
@@ -28,9 +27,6 @@
 #include "common/base/text.hpp"
 #include "common/health/check.hpp"
 #include "common/io/local_time.hpp"
-#include "common/message/codes/doctor.hpp"
-#include "common/message/codes/health_check.hpp"
-#include "common/message/codes/procedure.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/via.hpp"
 #include "common/message/codes/vip_command.hpp"
@@ -71,25 +67,6 @@ int show(const Arguments& args) {
   return exit_ok;
 }
 
-/// Commits a change and waits up to 30 s for the cluster to become idle. Prints any errors. Returns the exit code.
-int commit_and_wait(session::Session& session, edit::EditResult change) {
-  for (const auto& refusal : change.errors) (void)print_error({refusal, ErrorKind::invalid});
-  if (!change.errors.empty()) return exit_failed;
-  session::CommitOptions commit_options;
-  commit_options.client = "vip";
-  auto done = session.commit(std::move(change.operations), commit_options);
-  if (!done && done.error().kind == ErrorKind::no_quorum)
-    return print_error({msg::vip_command::too_few_nodes(), ErrorKind::no_quorum});
-  if (done) done = session.client().wait_idle(std::chrono::seconds(30));
-  return done ? exit_ok : print_error(done.error());
-}
-
-int commit_and_wait(session::Session& session, const edit::Draft& draft) {
-  edit::EditResult change;
-  change.operations = draft.operations();
-  return commit_and_wait(session, std::move(change));
-}
-
 /// Returns the names of the online nodes.
 Words online_nodes(session::Session& session) {
   Words out;
@@ -108,45 +85,6 @@ int invite(const Arguments& /*args*/) {
       "{}",
       *line);
   return exit_ok;
-}
-
-/// Fails if the nodes run different releases, because the tracker of release 0.3.0 cannot make an HTTP check.
-Status require_same_release() {
-  if (cluster_admin::needs_setup()) return {};
-  const auto report = doctor::run_checks(io::find_root(""), "hosts.version");
-  if (report && report->at("status") == "PASS") return {};
-  if (report)
-    for (const auto& finding : report->at("findings"))
-      if (finding.at("id") == "hosts.version" &&
-          finding.at("typed_evidence").at(0) != std::string(msg::doctor::not_checked_on.name))
-        return fail(ErrorKind::unsupported, msg::health_check::vip_mixed_releases());
-  print_warning(msg::health_check::vip_releases_unknown());
-  return {};
-}
-
-/// Returns the commands with which the tracker runs the checks of a virtual IP.
-Result<Words> scripts_for(const Words& inputs, const std::string& address) {
-  Words out;
-  bool has_http = false;
-  for (const auto& one : inputs) {
-    const auto parsed = health::parse_check(one, health::loopback_address);
-    if (!parsed) return pass(parsed.error());
-    if (parsed->address == address) return fail(ErrorKind::invalid, msg::health_check::vip_is_target(one));
-    has_http |= parsed->is_http();
-    out.push_back(health::tracker_script(*parsed));
-  }
-  if (has_http)
-    if (const auto same = require_same_release(); !same) return pass(same.error());
-  return out;
-}
-
-/// Runs a procedure. Prints any error, and returns the exit code.
-int run_steps(session::Session& session, procedure::StepMachine&& steps) {
-  const auto done = resource_admin::run_procedure(session, steps, {"vip", std::chrono::seconds(30)});
-  if (!done && done.error().kind == ErrorKind::no_quorum && done.error().reason.find(msg::procedure::remains).empty() &&
-      done.error().reason.find(msg::vip_command::addition_not_reverted).empty())
-    return print_error({msg::vip_command::too_few_nodes(), ErrorKind::no_quorum});
-  return done ? exit_ok : print_error(done.error());
 }
 
 bool is_incomplete(const cib::Document& document, const std::string& id) {
@@ -174,7 +112,7 @@ int plan_first_address(const Address& address) {
 int plan_address(session::Session& session, const Addition& request) {
   auto step = first_step(session.document(), request);
   if (step.is_last()) return print_error(step.error);
-  if (!request.scripts.empty()) say("This plan omits the results of the checks, which can move the address.");
+  if (!request.checks.empty()) say("This plan omits the results of the checks, which can move the address.");
   session::CommitOptions commit_options;
   commit_options.plan = true;
   const auto shown = session.commit(std::move(step.edit.operations), commit_options);
@@ -186,8 +124,8 @@ int add(const Arguments& args) {
   const auto address = edit::vip::parse_address_argument(args.words()[0]);
   if (!address) return print_error(address.error());
   if (const auto problem = usage_problem(args, *address); !problem.empty()) return print_usage_error(problem);
-  const auto scripts = scripts_for(args.values("check"), ip_text(address->ip));
-  if (!scripts) return print_error(scripts.error());
+  const auto checks = parse_node_checks(args.values("check"), ip_text(address->ip));
+  if (!checks) return print_error(checks.error());
   const auto& text = address->text;
   if (hostd::protocol::is_loopback_address(ip_text(address->ip)))
     return print_error({msg::vip_command::address_is_loopback(text), ErrorKind::invalid});
@@ -223,7 +161,8 @@ int add(const Arguments& args) {
     return change;
   };
   const auto preferred = args.value("prefer").empty() ? Words{} : split(args.value("prefer"), ',');
-  Addition request{wanted.id, create, is_resumed, preferred, *scripts, args.has("stay")};
+  const auto form = edit::vip::check_form(session->document(), session->snapshot().all_members_run_0_5());
+  Addition request{wanted.id, create, is_resumed, preferred, *checks, form, args.has("stay")};
   if (args.has("plan")) return plan_address(*session, request);
   if (is_first)
     request.destroy_cluster = [] {
@@ -387,25 +326,6 @@ int prefer(const Arguments& args) {
       });
 }
 
-/// Replaces the checks of the service behind a virtual IP. The tracker cannot move a service that is stopped on the
-/// standby nodes, because its checks fail there too. Returns the exit code.
-int check_service(session::Session& session, const reports::VipStatus& status, const service::Definition& definition,
-                  const Words& inputs) {
-  service::Request request;
-  for (const auto& one : inputs) {
-    const auto parsed = health::parse_check(one, status.address);
-    if (!parsed) return print_error(parsed.error());
-    request.checks.push_back(health::check_text(*parsed, definition.address));
-  }
-  if (inputs.empty()) request.checks = {service::no_value};
-  if (!inputs.empty() || !definition.checks.empty())
-    if (const int code = cluster_admin::update_service(session, definition.name, request); code != exit_ok) return code;
-  if (const auto read = session.refresh(); !read) return print_error(read.error());
-  if (!status.checks.empty())
-    if (const int code = run_steps(session, check_replacement(status.unit_id, {})); code != exit_ok) return code;
-  return show({});
-}
-
 int check(const Arguments& args) {
   const auto& words = args.words();
   Words inputs(words.begin() + 1, words.end());
@@ -413,30 +333,12 @@ int check(const Arguments& args) {
   if (health::is_check_kind(inputs[0])) inputs = {relevo::join(inputs, " ")};
   if (inputs == Words{"none"}) inputs.clear();
   for (const auto& one : inputs)
-    if (const auto script = edit::vip::script_for(one); !script) return print_error(script.error());
+    if (const auto parsed = health::parse_check(one, health::loopback_address); !parsed)
+      return print_error(parsed.error());
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
-  const auto all = reports::vip_statuses(*session);
-  const auto* found = reports::find_address(all, words[0]);
-  if (found == nullptr) return print_error({msg::vip_command::address_unknown(words[0]), ErrorKind::not_found});
-  auto services = service::find_services(session->document());
-  std::erase_if(services, [&](const auto& one) { return !service::is_listed(one.address_ids, found->id); });
-  if (services.size() == 1) return check_service(*session, *found, services.front().definition, inputs);
-  // With several services, 'none' can still remove the checks that the address had before them.
-  if (!services.empty() && (!inputs.empty() || found->checks.empty())) {
-    Words names;
-    for (const auto& one : services) names.push_back(one.definition.name);
-    return print_error(
-        {msg::health_check::vip_has_services(found->address, relevo::join(names, ", ")), ErrorKind::invalid});
-  }
-  const auto id = edit::vip::failover_unit_id(session->document(), found->id);
-  if (edit::vip::is_imported(session->document(), id))
-    return print_error({msg::vip_command::checks_imported(words[0]), ErrorKind::invalid},
-                       msg::vip_command::checks_imported_hint());
-  const auto scripts = scripts_for(inputs, found->address);
-  if (!scripts) return print_error(scripts.error());
-  if (const int code = run_steps(*session, check_replacement(id, *scripts)); code != exit_ok) return code;
-  return show({});
+  const int code = replace_checks(*session, words[0], inputs);
+  return code == exit_ok ? show({}) : code;
 }
 
 /// Runs `relevo vip return`, which removes the constraints of `release` and `take`.
@@ -474,8 +376,7 @@ int remove_address(session::Session& session, const reports::VipStatus& status, 
     if (code == exit_ok)
       code = step([&] { return commit_and_wait(session, edit::remove({session.document(), false, true}, {id})); });
   }
-  if (code == exit_ok && is_last && !status.checks.empty())
-    code = run_steps(session, check_replacement(status.unit_id, {}));
+  if (code == exit_ok && is_last && !status.checks.empty()) code = run_steps(session, check_removal(status.unit_id));
   if (code == exit_ok && is_last && !instance.empty())
     code = write([&](edit::Draft& draft) { edit::vip::remove_imported_instance(draft, instance); });
   return code;
@@ -569,13 +470,16 @@ CommandTable commands() {
                     "Examples:\n"
                     "  relevo vip prefer 192.168.1.20 node1,node2",
                     {{"--stay", "Do not fail back when a preferred node returns"}})),
-      Command("check", "Replace or remove the health checks of a virtual IP", check,
-              Usage("ADDRESS CHECK...|none", 2, 20,
-                    "Replace the health checks of a virtual IP. 'none' removes all checks.\n"
-                    "A check is 'http PATH|URL', 'https PATH|URL', 'tcp PORT', 'process NAME', 'file PATH' or 'command "
-                    "COMMAND'.\n"
+      Command(
+          "check", "Replace or remove the health checks of a virtual IP", check,
+          Usage("ADDRESS CHECK...|none", 2, 20,
+                "Replace the health checks of a virtual IP. 'none' removes all checks.\n"
+                "A check is one of " +
+                    health::all_check_forms() +
+                    ".\n"
                     "If a check fails on the active node, the address moves to a node on which all checks pass.\n"
-                    "On the address of a service, replace the checks of that service.\n\n"
+                    "On the address of a service, a list with an http, https or tcp check is added to that service.\n"
+                    "The checks that 'relevo service' has set are never removed.\n\n"
                     "Examples:\n"
                     "  relevo vip check 192.168.1.20 'process nginx' 'file /run/ready'\n"
                     "  relevo vip check 192.168.1.20 none")),

@@ -16,6 +16,7 @@
 #include "common/io/local_time.hpp"
 #include "common/message/codes/cli.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
+#include "resmgr/model/check_secrets.hpp"
 
 namespace relevo::cli::cluster_report {
 namespace {
@@ -53,6 +54,7 @@ std::string redacted_cib(const cib::Document& document, std::set<std::string>& s
     attribute.set_value("(not in this report)");
     if (original.size() >= min_searched_secret) secrets.insert(original);
   }
+  model::hide_check_secrets(document.root());
   for (const auto& found : document.root().select_nodes("//lrm_rsc_op/@exit-reason"))
     found.attribute().set_value(redact(found.attribute().value(), secrets).c_str());
   // A hash of the parameters would let the reader test guesses of a password. The scheduler ignores a hidden hash.

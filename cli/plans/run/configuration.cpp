@@ -10,6 +10,7 @@
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/resource_view.hpp"
+#include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/vip/new_address.hpp"
@@ -135,7 +136,7 @@ std::set<std::string> write_preferences(edit::Draft& draft, const AddressGroup& 
 
 /// Returns the IDs of the group's constraints.
 std::set<std::string> write_group(edit::Draft& draft, const AddressGroup& group, const std::string& leader,
-                                  const vip::HostFactsReader& host) {
+                                  const vip::HostFactsReader& host, vip::CheckForm form) {
   // A former follower has no check rule yet, so its preferences alone would move it to a node whose checks fail.
   const bool waits_for_rule = !group.checks.empty() && is_follower(draft.document(), leader);
   auto written = waits_for_rule ? std::set<std::string>() : write_preferences(draft, group, leader);
@@ -149,10 +150,11 @@ std::set<std::string> write_group(edit::Draft& draft, const AddressGroup& group,
       written.insert(write_constraint(draft, "rsc_colocation", id + "-together",
                                       {{"rsc", id}, {"with-rsc", leader}, {"score", "INFINITY"}}));
   }
-  std::vector<std::string> scripts;
-  scripts.reserve(group.checks.size());
-  for (const auto& check : group.checks) scripts.push_back(vip::script_for(check).value_or(""));
-  if (!scripts.empty() || !vip::checks_of(draft.document(), leader).empty()) vip::set_checks(draft, leader, scripts);
+  vip::Checks checks;
+  for (const auto& text : group.checks)
+    if (auto check = health::parse_check(text, health::loopback_address)) checks.push_back(std::move(*check));
+  if (!checks.empty() || !vip::checks_of(draft.document(), leader).empty())
+    vip::set_checks(draft, leader, checks, form);
   return written;
 }
 
@@ -201,7 +203,10 @@ std::vector<UserMessage> address_warnings(const File& file, const vip::HostFacts
   return warnings;
 }
 
-void write_file(edit::Draft& draft, const File& file, const vip::HostFactsReader& host) {
+void write_file(edit::Draft& draft, const File& file, const vip::HostFactsReader& host, vip::CheckForm form) {
+  // A node that the file adds may run any release.
+  for (const auto& [name, addresses] : file.nodes)
+    if (!edit::find_node(draft.document(), name)) form = vip::CheckForm::script;
   const auto before = agreed_file(draft.document()).value_or(File());
   auto removed = ids_of(before);
   for (const auto& id : ids_of(file)) removed.erase(id);
@@ -210,7 +215,7 @@ void write_file(edit::Draft& draft, const File& file, const vip::HostFactsReader
     if (!group.checks.empty()) former_leaders.insert(leader_of(draft.document(), group));
   for (const auto& group : file.groups) {
     const auto leader = leader_of(draft.document(), group);
-    written.merge(write_group(draft, group, leader, host));
+    written.merge(write_group(draft, group, leader, host, form));
     former_leaders.erase(leader);
   }
   for (const auto& id : former_leaders) vip::set_checks(draft, id, {});
@@ -267,7 +272,8 @@ Result<cib::Document> first_cib(const File& file, FirstCib kind, const vip::Host
   auto empty = applied(nothing, base, now);
   if (!empty || kind == FirstCib::empty) return empty;
   edit::Draft draft(*empty);
-  write_file(draft, file, host);
+  // A new node does not know the releases of the others.
+  write_file(draft, file, host, vip::CheckForm::script);
   // The node may lack the quorum to add the rules later.
   for (const auto& id : addresses_without_check_rule(draft.document(), file)) vip::add_check_constraint(draft, id);
   return applied(*empty, draft, now);

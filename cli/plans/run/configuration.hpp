@@ -7,6 +7,7 @@
 
 #include "cli/plans/run/file.hpp"
 #include "resmgr/edit/draft.hpp"
+#include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/new_address.hpp"
 
 namespace relevo::cli::run_file {
@@ -24,7 +25,8 @@ namespace relevo::cli::run_file {
 [[nodiscard]] std::vector<UserMessage> address_warnings(const File& file, const edit::vip::HostFactsReader& host);
 /// Changes the CIB from the last agreed file to this one. It keeps moves, standby and other resources.
 /// New checks take effect only after add_check_rule().
-void write_file(edit::Draft& draft, const File& file, const edit::vip::HostFactsReader& host);
+void write_file(edit::Draft& draft, const File& file, const edit::vip::HostFactsReader& host,
+                edit::vip::CheckForm form);
 /// Returns the IDs of the addresses whose checks have no location rule yet.
 [[nodiscard]] std::vector<std::string> addresses_without_check_rule(const cib::Document& document, const File& file);
 /// Lets the checks of one of those addresses decide where it runs.

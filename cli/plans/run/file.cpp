@@ -13,7 +13,9 @@
 #include "common/message/codes/vip_command.hpp"
 #include "resmgr/edit/vip/new_address.hpp"
 #include "resmgr/manifest/yaml.hpp"
+#include "resmgr/model/check_secrets.hpp"
 #include "resmgr/model/digest.hpp"
+#include "resmgr/model/secret.hpp"
 
 namespace relevo::cli::run_file {
 namespace {
@@ -36,6 +38,13 @@ bool is_name(const std::string& text, std::size_t max_length) {
 bool is_unicast(const Address& ip) {
   const auto first = ip.bytes[0];
   return ip.family == Address::Family::v4 ? first != 0 && first != 127 && first < 224 : first != 0 && first != 0xff;
+}
+
+/// Returns the error without the secrets of the check that it quotes, because `relevo run` logs it.
+UserMessage hide_check(const UserMessage& error) {
+  return error.map_verbatim([](std::string_view text) {
+    return model::without_check_secrets(health::check_parameter, model::without_embedded_secrets(text));
+  });
 }
 
 /// Converts the YAML values, and reports every mistake.
@@ -191,9 +200,9 @@ class FileReader {
       const auto check = health::parse_check(text, health::loopback_address);
       const auto is_target = [&](const std::string& one) { return one.substr(0, one.find('/')) == check->address; };
       if (!check)
-        problems_.error(checks.line, check.error().reason);
+        problems_.error(checks.line, hide_check(check.error().reason));
       else if (std::ranges::any_of(group.addresses, is_target))
-        problems_.error(checks.line, msg::health_check::vip_is_target(text));
+        problems_.error(checks.line, hide_check(msg::health_check::vip_is_target(text)));
       else
         group.checks.push_back(health::check_text(*check, health::loopback_address));
     }

@@ -3,12 +3,14 @@
 #include "resmgr/edit/vip/checks.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
+#include <optional>
 
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
-#include "common/health/check.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/node_membership.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/elements.hpp"
@@ -38,15 +40,45 @@ std::vector<std::string> check_names_in(const std::string& instance) {
   return out;
 }
 
-/// Returns the name of the check that runs this script, or a new unique name if there is no such check.
-std::string name_for(const std::string& script, const Parameters& all) {
-  constexpr std::size_t max_name_length = 40;
-  for (const auto& [name, value] : all)
-    if (name.starts_with("script-") && value == script) return name.substr(7);
-  const auto stem = sanitize_id(check_display_name(script)).substr(0, max_name_length);
+/// The parameters of a check have these prefixes, followed by its name.
+constexpr std::array check_prefixes{"check-", health::script_prefix, health::typed_check_prefix};
+
+/// Returns the check that has this name, in either form.
+std::optional<health::Check> stored_check(const Parameters& all, const std::string& name) {
+  if (const auto typed = all.find(health::typed_check_prefix + name); typed != all.end())
+    if (auto check = health::parse_check(typed->second, health::loopback_address)) return std::move(*check);
+  const auto script = all.find(health::script_prefix + name);
+  return script == all.end() ? std::nullopt : std::optional(health::check_from_script(script->second));
+}
+
+/// Returns the name that this check already has, or else a new one.
+std::string name_for(const health::Check& check, const Parameters& all) {
+  const auto stem = health::check_name(check);
+  for (const auto& [parameter, value] : all)
+    if (const auto name = parameter.substr(parameter.find('-') + 1);
+        parameter.starts_with("check-") && health::is_numbered_name(name, stem) && stored_check(all, name) == check)
+      return name;
   auto name = stem;
-  for (int n = 2; all.contains("script-" + name); ++n) name = fmt::format("{}-{}", stem, n);
+  for (int n = 2; all.contains("check-" + name); ++n) name = fmt::format("{}-{}", stem, n);
   return name;
+}
+
+/// Renames the checks that an earlier release has named after a text with a possible secret.
+void rename_old_checks(Parameters& all) {
+  for (auto& [parameter, instance] : all) {
+    if (!parameter.starts_with("instance-")) continue;
+    for (const auto& old_name : check_names_in(instance)) {
+      const auto check = stored_check(all, old_name);
+      if (!check || health::is_numbered_name(old_name, health::check_name(*check))) continue;
+      const auto name = name_for(*check, all);
+      if (!all.contains("check-" + name))
+        for (const auto* prefix : check_prefixes)
+          if (const auto found = all.find(prefix + old_name); found != all.end()) all[prefix + name] = found->second;
+      for (const auto* separator : {"=", ","})
+        if (const auto at = instance.find(separator + old_name + ":"); at != std::string::npos)
+          instance.replace(at + 1, old_name.size(), name);
+    }
+  }
 }
 
 /// Removes the parameters of the checks that no instance uses.
@@ -57,7 +89,8 @@ void remove_unused_checks(Parameters& all) {
       for (auto& check : check_names_in(value)) used.push_back(std::move(check));
   std::erase_if(all, [&used](const auto& pair) {
     const auto& name = pair.first;
-    const bool is_of_check = name.starts_with("check-") || name.starts_with("script-");
+    const bool is_of_check =
+        std::ranges::any_of(check_prefixes, [&](const char* one) { return name.starts_with(one); });
     return is_of_check && std::find(used.begin(), used.end(), name.substr(name.find('-') + 1)) == used.end();
   });
 }
@@ -109,24 +142,44 @@ std::string check_constraint_id(const std::string& id) { return id + "-checks"; 
 
 }  // namespace
 
-Result<std::string> script_for(const std::string& input) {
-  return health::parse_check(input, health::loopback_address).map(health::tracker_script);
+CheckForm check_form(const cib::Document& document, bool all_members_run_0_5) {
+  const auto is_online = [&](const std::string& node) {
+    return cib::read_membership(document.section("status").find_child_by_attribute("uname", node.c_str()))
+        .has_controller;
+  };
+  return all_members_run_0_5 && std::ranges::all_of(node_names(document), is_online) ? CheckForm::typed
+                                                                                     : CheckForm::script;
 }
 
-std::string check_display_name(const std::string& script) {
-  const auto check = health::check_from_script(script);
-  return check.kind == health::Check::Kind::command ? script : health::check_text(check, health::loopback_address);
+std::string check_display_name(const health::Check& check, const std::string& default_address) {
+  return check.kind == health::Check::Kind::command ? check.argument : health::check_text(check, default_address);
 }
 
-std::vector<std::string> checks_of(const cib::Document& document, const std::string& id) {
+Checks checks_of(const cib::Document& document, const std::string& id) {
   auto all = parameters_of(document, vip_score::vip_check_tracker);
-  std::vector<std::string> out;
-  for (const auto& name : check_names_in(all["instance-" + id])) out.push_back(all["script-" + name]);
+  Checks out;
+  for (const auto& name : check_names_in(all["instance-" + id]))
+    if (auto check = stored_check(all, name)) out.push_back(std::move(*check));
   return out;
 }
 
-std::string script_named(const cib::Document& document, const std::string& check) {
-  return parameters_of(document, vip_score::vip_check_tracker)["script-" + check];
+std::string reported_check(const cib::Document& document, const std::string& id, const std::string& name) {
+  auto all = parameters_of(document, vip_score::vip_check_tracker);
+  const auto names = check_names_in(all["instance-" + id]);
+  const auto position = name.starts_with('#') ? parse_uint(name.substr(1)).value_or(0) : 0;
+  const auto check = stored_check(all, position >= 1 && position <= names.size() ? names[position - 1] : name);
+  return check ? check_display_name(*check) : "";
+}
+
+Checks service_checks_of(const cib::Document& document, const std::string& address_id) {
+  Checks out;
+  for (const auto& primitive : primitives_in(document.section("resources"))) {
+    const cib::ResourceView view(primitive);
+    if (view.type() != "healthcheck" || view.own_meta(vip_check_attribute) != address_id) continue;
+    if (auto check = health::check_from_parameters([&](const char* name) { return view.parameter(name); }))
+      out.push_back(std::move(*check));
+  }
+  return out;
 }
 
 std::string instance_of(const cib::Document& document, const std::string& id) {
@@ -215,17 +268,24 @@ void remove_imported_instance(Draft& draft, const std::string& id) {
   }
 }
 
-void set_checks(Draft& draft, const std::string& id, const std::vector<std::string>& scripts) {
+void set_checks(Draft& draft, const std::string& id, const Checks& checks, CheckForm form) {
   auto all = parameters_of(draft.document(), vip_score::vip_check_tracker);
+  rename_old_checks(all);
   std::vector<std::string> weights;
-  for (const auto& script : without_duplicates(scripts)) {
-    const auto name = name_for(script, all);
-    all["script-" + name] = script;
-    // A restarting service is briefly unavailable, so all checks except those of files must fail twice in a row.
+  for (const auto& given : checks) {
+    // Both forms must give the same check, also for a command such as `pidof nginx`.
+    const auto check = health::check_from_script(health::tracker_script(given));
+    const auto name = name_for(check, all);
+    for (const auto* prefix : check_prefixes) all.erase(prefix + name);
+    if (form == CheckForm::typed)
+      all[health::typed_check_prefix + name] = health::check_text(check, health::loopback_address);
+    else
+      all[health::script_prefix + name] = health::tracker_script(check);
     all["check-" + name] =
-        fmt::format("interval=1 timeout=5 fall={} user=root", script.starts_with("test -e ") ? 1 : 2);
+        fmt::format("interval=1 timeout=5 fall={} user=root", health::type_of(check).tracker_failures);
     weights.push_back(name + ":-10");
   }
+  weights = without_duplicates(weights);
   all.erase("instance-" + id);
   const auto addresses = addresses_of(draft.document(), id);
   if (!weights.empty())

@@ -2,24 +2,40 @@
 // If no node passes, the address stays where it is. Also has helpers for addresses from the keepalived import.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
-#include "common/base/result.hpp"
+#include "common/health/check.hpp"
 #include "resmgr/edit/draft.hpp"
 
 namespace relevo::edit::vip {
 
-/// Converts the text of a check, such as `process nginx`, to the command that the tracker runs.
-/// Errors: invalid. The message lists the valid forms.
-[[nodiscard]] Result<std::string> script_for(const std::string& input);
-/// Converts a tracker command back to the text of its check. The command of a `command` check is unchanged.
-[[nodiscard]] std::string check_display_name(const std::string& script);
+/// The health checks of one address.
+using Checks = std::vector<health::Check>;
 
-/// Returns the commands that `relevo vip check` configured for a resource. `id` is the result of failover_unit_id().
-[[nodiscard]] std::vector<std::string> checks_of(const cib::Document& document, const std::string& id);
-/// Returns the command of the check that has this name in the tracker of `relevo vip`.
-[[nodiscard]] std::string script_named(const cib::Document& document, const std::string& check);
+/// How the tracker's parameters store a check.
+enum class CheckForm : std::uint8_t {
+  script,  ///< as a command, which every release reads
+  typed,   ///< as its text, which the tracker of release 0.4.0 refuses
+};
+/// Returns the form for new checks. The release of an offline node is unknown, so it also prevents the typed form.
+[[nodiscard]] CheckForm check_form(const cib::Document& document, bool all_members_run_0_5);
+
+/// Returns the text of a check for the status. A command is shown without the word `command`.
+[[nodiscard]] std::string check_display_name(const health::Check& check,
+                                             const std::string& default_address = health::loopback_address);
+
+/// Returns the checks that the tracker of `relevo vip` runs for a resource. `id` is the result of failover_unit_id().
+[[nodiscard]] Checks checks_of(const cib::Document& document, const std::string& id);
+/// Returns the display name of the check that the tracker reports for that resource, by its name or as `#POSITION`.
+[[nodiscard]] std::string reported_check(const cib::Document& document, const std::string& id, const std::string& name);
+
+/// This meta attribute marks a check that `relevo vip check` has added to a service. It has the ID of the address.
+inline constexpr const char* vip_check_attribute = "relevo-vip-check";
+/// Returns the checks that have this mark for the address.
+[[nodiscard]] Checks service_checks_of(const cib::Document& document, const std::string& address_id);
+
 /// Returns the name of the keepalived instance that a primitive or group represents.
 /// Returns an empty string if the resource was not imported.
 [[nodiscard]] std::string instance_of(const cib::Document& document, const std::string& id);
@@ -33,7 +49,7 @@ void detach_imported_address(Draft& draft, const std::string& instance, const st
 /// If it was the last instance, also removes the import's tracker, the load balancer and the static routes.
 void remove_imported_instance(Draft& draft, const std::string& id);
 /// Replaces the health checks of a primitive or group. An empty list removes the checks and their location rule.
-void set_checks(Draft& draft, const std::string& id, const std::vector<std::string>& scripts);
+void set_checks(Draft& draft, const std::string& id, const Checks& checks, CheckForm form = CheckForm::script);
 /// Returns whether the resource has the rule of add_check_constraint().
 [[nodiscard]] bool has_check_constraint(const cib::Document& document, const std::string& id);
 /// Adds the location rule that places the resource by the results of its checks.

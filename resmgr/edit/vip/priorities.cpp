@@ -60,8 +60,7 @@ std::vector<NodePriority> node_priorities(const cib::Document& document, const s
       if (auto all = vip_score::read_reasons(text->second); all.contains(id)) entry.reasons = std::move(all[id]);
     if (entry.reasons)
       for (auto& part : entry.reasons->effects)
-        part.check =
-            has_vip_checks ? check_display_name(script_named(document, part.check)) : imported_name(part.check);
+        part.check = has_vip_checks ? reported_check(document, id, part.check) : imported_name(part.check);
     out.push_back(std::move(entry));
   }
   return out;

@@ -1,1 +1,1 @@
-relevo_fuzz(probe_target SOURCES fuzz_probe_target.cpp DEPS relevo_common_health)
+relevo_fuzz(probe_target SOURCES fuzz_probe_target.cpp DEPS relevo_common_health relevo_resmgr_model)

@@ -1,6 +1,6 @@
 """The health checks of virtual IPs and services with Debian's nginx, and the ports of a service behind real firewalls.
 
-usage: failover_checks.py kinds|firewalls
+usage: failover_checks.py kinds|firewalls|package_upgrade|secrets|address_of_service
 """
 import json
 import re
@@ -18,6 +18,8 @@ TLS_SITE = """server { listen 443 ssl default_server; ssl_reject_handshake on; }
 server { listen 443 ssl; server_name www.test; ssl_certificate cert.pem; ssl_certificate_key key.pem; root /var/www/html; }
 """
 HTTPS_CHECK = "https https://www.test/health"
+SECOND_VIP = "172.31.0.101"
+HOLD_LOCK = "import fcntl, time; file = open('/var/lib/dpkg/lock-frontend', 'w'); fcntl.lockf(file, fcntl.LOCK_EX); time.sleep(300)"
 NFT_TABLE = """flush ruleset
 table inet site {
   set web { type inet_service; flags interval; elements = { 70-90 } }
@@ -45,11 +47,6 @@ def agent_probes(lab: Lab) -> None:
     failing = ["http /missing", "https /health", "https :80/", "tcp 81", "process missing", "file /missing", "command exit 3"]
     passed = [one for one in passing + failing if shell(lab, "nodo1", f"{AGENT} check-once '{one}' && echo ok", check=False) == "ok"]
     expect(passed == passing, f"each kind of check passes and fails: {passed}")
-    said = shell(lab, "nodo1", f"""export OCF_RESKEY_relevo_check='file /run/ready' OCF_RESKEY_CRM_meta_relevo_service=web
-        export OCF_RESKEY_CRM_meta_interval=5000; touch /run/ready; {AGENT} start; rm /run/ready
-        mkdir -p /run/relevo/upgrading; touch /run/relevo/upgrading/web; {AGENT} monitor
-        touch -d '-61 seconds' /run/relevo/upgrading/web; ! {AGENT} monitor""")
-    expect("/run/ready" in said, "a failed check is tolerated only during a recent package upgrade")
 
 
 def kinds(lab: Lab) -> None:
@@ -72,7 +69,56 @@ def kinds(lab: Lab) -> None:
     wait_until("the failed check moves the service", lambda: page(lab) == "nodo1", 60)
     wait_idle(lab, "nodo1")
     shell(lab, "nodo1", f"relevo vip check {VIP} none")
-    expect("healthcheck" not in shell(lab, "nodo1", "cibadmin -Q -o resources"), "'none' removes the checks of the service")
+    expect("healthcheck" not in shell(lab, "nodo1", "cibadmin -Q -o resources"), "'none' removes the checks that 'vip check' has added to the service")
+
+
+def service_checks(lab: Lab) -> list[str]:
+    return sorted(json.loads(shell(lab, "nodo1", "relevo service list --json"))[0]["checks"])
+
+
+def package_upgrade(lab: Lab) -> None:
+    """Every type of check fails while the unit is stopped."""
+    checks = "--check 'http /' --check 'tcp 80' --check 'process nginx' --check 'file /run/nginx.pid' --check 'command pidof -s nginx'"
+    for change in (f"add nginx --vip {VIP} {checks}", "update nginx --name web", "update web --everywhere"):
+        shell(lab, "nodo1", f"relevo service {change}")
+        wait_idle(lab, "nodo1")
+        node = page(lab)
+        shell(lab, node, f'systemd-run --unit upgrade /usr/bin/python3 -c "{HOLD_LOCK}"')
+        wait_until("the package database is locked", lambda: "lock-frontend" in shell(lab, node, "lslocks -u"))
+        # A check would report its failure after at most one interval and three attempts.
+        shell(lab, node, "systemctl stop nginx; sleep 10; systemctl stop upgrade")
+        wait_until("the service answers after the upgrade", lambda: bool(page(lab)), 60)
+        expect(page(lab) == node and "fail-count" not in shell(lab, node, "cibadmin -Q"),
+               f"a package upgrade causes no failure after 'service {change}'")
+
+
+def secrets(lab: Lab) -> None:
+    checks = "'http :81/?key=sesame1' 'command false -psesame2'"
+    shell(lab, "nodo1", f"relevo metrics enable; relevo vip check {VIP} 'file /absent'; relevo vip check {VIP} {checks}")
+
+    def metrics() -> str:
+        return shell(lab, "client", "curl -sf -m 5 http://172.31.0.11:9664/metrics", check=False)
+
+    wait_until("the metrics show the failed checks", lambda: "command:-10" in metrics(), 60)
+    expect("sesame" not in metrics(), "the metrics have no secret of a check")
+    shell(lab, "nodo1", f"! relevo service add nginx --vip {VIP} --start-timeout 5s --check 'http /missing?key=sesame3'")
+    shell(lab, "nodo1", f"relevo service add nginx --vip {VIP} --check 'http /?key=sesame4'; relevo report /var/tmp/report")
+    found = shell(lab, "nodo1", "(tar xOf /var/tmp/report.tar.bz2; relevo history; journalctl -u 'relevo-*') | grep -a sesame", check=False)
+    expect(not found, f"the report, the history and the log have no secret of a check: {found}")
+
+
+def address_of_service(lab: Lab) -> None:
+    shell(lab, "nodo1", f"relevo service add nginx --vip {VIP} --vip {SECOND_VIP} --http /")
+    own = service_checks(lab)
+    shell(lab, "nodo1", f"relevo vip check {VIP} 'file /absent'")
+    status = json.loads(shell(lab, "nodo1", "relevo vip --json"))[0]
+    expect(status["checks"] == ["file /absent"] and "priorities" in status, f"every node runs a check of a file: {status}")
+    shell(lab, "nodo1", f"relevo vip check {SECOND_VIP} 'http http://www.example.com/'")
+    expect(service_checks(lab) == sorted([*own, f"http http://www.example.com/ at {SECOND_VIP}"]),
+           "an HTTP check is added to the service, and connects to the given address")
+    shell(lab, "nodo1", f"relevo vip check {VIP} none; relevo vip check {SECOND_VIP} none")
+    expect(service_checks(lab) == own and "tracker" not in shell(lab, "nodo1", "cibadmin -Q -o resources"),
+           "'none' removes only the checks that 'vip check' has set")
 
 
 def firewalls(lab: Lab) -> None:
@@ -108,7 +154,7 @@ def firewalls(lab: Lab) -> None:
 
 
 def test() -> None:
-    scenario = {"kinds": kinds, "firewalls": firewalls}[sys.argv[1]]
+    scenario = {one.__name__: one for one in (kinds, firewalls, package_upgrade, secrets, address_of_service)}[sys.argv[1]]
     need_program("/lib/systemd/systemd", "systemd")
     for program in ("nginx", "curl", *(("firewalld", "ufw") if scenario is firewalls else ("openssl",))):
         need_program(program, program)

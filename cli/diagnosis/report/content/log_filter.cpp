@@ -8,6 +8,7 @@
 
 #include "common/base/text.hpp"
 #include "common/message/parse_json.hpp"
+#include "resmgr/model/check_secrets.hpp"
 #include "resmgr/model/secret.hpp"
 
 namespace relevo::cli::cluster_report {
@@ -47,11 +48,11 @@ std::string redact_line(const std::string& line, const std::set<std::string>& se
   using nlohmann::json;
   auto object = line.starts_with('{') ? parse_json(line) : json();
   if (!object.is_object() || !std::all_of(object.begin(), object.end(), [](const json& v) { return v.is_string(); }))
-    return model::without_embedded_secrets(line);
+    return model::without_embedded_secrets(model::line_without_check_secrets(line));
   for (auto& value : object) {
     auto& text = value.get_ref<std::string&>();
     hide_values(text, secrets);
-    text = model::without_embedded_secrets(text);
+    text = model::without_embedded_secrets(model::line_without_check_secrets(text));
   }
   return object.dump(-1, ' ', false, json::error_handler_t::replace);
 }

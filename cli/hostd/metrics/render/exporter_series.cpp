@@ -7,8 +7,10 @@
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/model/check_secrets.hpp"
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/secret.hpp"
+#include "resmgr/model/vip_score.hpp"
 #include "resmgr/status/pacemaker/status_text.hpp"
 
 namespace relevo::cli::hostd::metrics {
@@ -43,8 +45,10 @@ void write_exporter_nodes(Writer& out, const cib::Document& cib, const status::C
   for (const auto& node : status.nodes)
     for (const auto& [name, value] : node.attributes) {
       if (!status::pacemaker::is_listed_attribute(name, status::OutputFormat::crm_mon)) continue;
-      const auto shown = model::is_secret(name) ? std::string(model::hidden_secret)
-                                                : model::without_embedded_secrets(std::string_view(value));
+      auto shown = model::is_secret(name) ? std::string(model::hidden_secret)
+                                          : model::without_embedded_secrets(std::string_view(value));
+      // A node of release 0.4.0 publishes the names of its checks unchanged.
+      if (name == vip_score::reasons_of(vip_score::vip_check_tracker)) shown = model::replace_check_names(shown);
       out.add({{"name", name}, {"node", node.name}, {"value", shown}}, 1);
     }
 }

@@ -1,1 +1,1 @@
-relevo_test(model SOURCES digest.cpp names.cpp pattern.cpp text_validation.cpp DEPS relevo_resmgr_model relevo_common_base)
+relevo_test(model SOURCES check_secrets.cpp digest.cpp names.cpp pattern.cpp text_validation.cpp DEPS relevo_resmgr_model relevo_common_base)

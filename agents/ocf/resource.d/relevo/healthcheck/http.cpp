@@ -33,7 +33,9 @@ Stream with_tls(Stream plain, std::string server_name) {
 
 Status request_status(const health::Check& check, const Address& target, int socket, net::ProbeDeadline deadline) {
   const bool uses_tls = check.kind == health::Check::Kind::https;
-  const auto url = fmt::format("{}://{}{}", uses_tls ? "https" : "http", to_string(target), check.argument);
+  // The exit reason omits the query, which can contain a secret.
+  const auto url = fmt::format("{}://{}{}", uses_tls ? "https" : "http", to_string(target),
+                               check.argument.substr(0, check.argument.find('?')));
   const auto failure = [&] {
     const char* cause = uses_tls ? ::ERR_reason_error_string(::ERR_get_error()) : nullptr;
     return fail(cause != nullptr ? msg::health_check::tls_failed(url, cause) : msg::service::no_response(url));

@@ -52,12 +52,12 @@ std::optional<BuiltinCheck> builtin_check_for(const std::string& script) {
 }
 
 io::ChildSpec check_process_for(const Check& check) {
-  const auto parsed = health::check_from_script(check.script);
-  if (!parsed.is_http()) return shell_process_for(check.script, check.user);
+  if (check.agent_check.empty()) return shell_process_for(check.script, check.user);
   std::error_code error;
+  // Every user can read the arguments of a process, so the text of the check is in the environment.
   return {fs::read_symlink("/proc/self/exe", error).replace_filename("healthcheck").string(),
-          {check_once_argument, health::check_text(parsed, health::loopback_address)},
-          {}};
+          {check_once_argument},
+          {{fmt::format("OCF_RESKEY_{}", health::check_parameter), check.agent_check}}};
 }
 
 void sleep_for(std::chrono::milliseconds duration) {

@@ -87,6 +87,18 @@ bool has_notifications(const Instance& instance) {
                                             [](const NotifyTarget& one) { return !one.scripts.empty(); });
 }
 
+/// Replaces each name that may contain a secret by the position of the check in its instance, such as `#1`.
+void replace_secret_names(const ScoreCalculator& calculator, vip_score::AllReasons& all) {
+  for (const auto& instance : calculator.instances()) {
+    if (!all.contains(instance.name)) continue;
+    const auto& weights = instance.check_weights;
+    for (auto& effect : all.at(instance.name).effects)
+      if (calculator.checks().at(effect.check).has_secret_name)
+        effect.check =
+            fmt::format("#{}", std::ranges::find(weights, effect.check, &CheckWeight::check) - weights.begin() + 1);
+  }
+}
+
 }  // namespace
 
 TrackerProcess::TrackerProcess(io::Loop& loop, Rules rules, Environment env)
@@ -224,9 +236,10 @@ void TrackerProcess::step() {
     reasons_timer_.after(reasons_delay, [this, now] {
       is_reasons_timer_set_ = false;
       published_reasons_ = calculator_.reasons(now);
-      update_attribute(vip_score::reasons_of(env_.name), published_reasons_->empty()
-                                                             ? std::nullopt
-                                                             : std::optional(vip_score::to_text(*published_reasons_)));
+      auto shown = *published_reasons_;
+      if (env_.name == vip_score::vip_check_tracker) replace_secret_names(calculator_, shown);
+      update_attribute(vip_score::reasons_of(env_.name),
+                       shown.empty() ? std::nullopt : std::optional(vip_score::to_text(shown)));
     });
   report_state_changes();
   // A check that finished at once may already be due again.

@@ -6,6 +6,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/checks.hpp"
+#include "resmgr/edit/vip/elements.hpp"
 
 using namespace relevo;
 using namespace relevo::cli;
@@ -24,49 +25,97 @@ cib::Document two_nodes() {
           .value());
 }
 
-cib::Document with_checks(const cib::Document& document, const std::string& id, const std::vector<std::string>& typed) {
+edit::vip::Checks parsed_checks(const std::vector<std::string>& texts) {
+  edit::vip::Checks checks;
+  for (const auto& one : texts) checks.push_back(health::parse_check(one, health::loopback_address).value());
+  return checks;
+}
+
+cib::Document with_checks(const cib::Document& document, const std::string& id, const std::vector<std::string>& typed,
+                          edit::vip::CheckForm form = edit::vip::CheckForm::typed) {
   edit::Draft draft(document);
-  std::vector<std::string> scripts;
-  for (const auto& one : typed) scripts.push_back(edit::vip::script_for(one).value());
-  edit::vip::set_checks(draft, id, scripts);
-  if (!scripts.empty()) edit::vip::add_check_constraint(draft, id);
+  edit::vip::set_checks(draft, id, parsed_checks(typed), form);
+  if (!typed.empty()) edit::vip::add_check_constraint(draft, id);
   auto applied = cib::apply(document, {draft.operations(), "nodo1", "vip", "root", WallTime{1}});
   if (!applied) FAIL(applied.error().message);
   return std::move(applied->document);
 }
 
-/// Returns the score that a node publishes for the address `a` when all checks pass, or when all checks fail.
-std::int64_t worth_with(const cib::Document& document, bool all_well) {
+std::map<std::string, std::string> tracker_parameters(const cib::Document& document) {
   std::map<std::string, std::string> parameters;
   for (const auto& pair : xml::find(document.section("resources"), "primitive", "vip-checks")
                               .child("instance_attributes")
                               .children("nvpair"))
     parameters[std::string(xml::attribute_or(pair, "name"))] = xml::attribute_or(pair, "value");
-  agents::tracker::ScoreCalculator judge(agents::tracker::read_rules(parameters).value());
+  return parameters;
+}
+
+/// Returns the score that a node publishes for the address `a` when all checks pass, or when all checks fail.
+std::int64_t worth_with(const cib::Document& document, bool all_well) {
+  agents::tracker::ScoreCalculator judge(agents::tracker::read_rules(tracker_parameters(document)).value());
   for (const auto& [name, check] : judge.checks()) judge.on_check_result(name, all_well);
   return judge.changes().at("a").value();
 }
 
 }  // namespace
 
-TEST_CASE("vip: process, file and command checks are accepted, and invalid checks are rejected", "[vip]") {
-  CHECK(edit::vip::script_for("process nginx").value() == "pidof nginx");
-  CHECK(edit::vip::script_for(" file  /run/ready ").value() == "test -e /run/ready");
-  CHECK(edit::vip::script_for("command curl -fs http://x | grep ok").value() == "curl -fs http://x | grep ok");
-  for (const auto* wrong : {"nginx", "process", "process a b", "process $(x)", "file ready", "command", ""})
-    CHECK_FALSE(edit::vip::script_for(wrong));
-  for (const auto* text : {"process nginx", "file /run/ready"})
-    CHECK(edit::vip::check_display_name(edit::vip::script_for(text).value()) == text);
+TEST_CASE("vip: the tracker runs the same checks from both stored forms, and no name has a secret", "[vip]") {
+  const std::vector<std::string> texts{"http /?key=sesame", "https /", "tcp 53",
+                                       "process nginx",     "file /x", "command db -psesame"};
+  const auto old_form = with_checks(two_nodes(), "a", texts, edit::vip::CheckForm::script);
+  const auto new_form = with_checks(old_form, "a", texts);
+  const auto old_rules = agents::tracker::read_rules(tracker_parameters(old_form)).value();
+  const auto new_rules = agents::tracker::read_rules(tracker_parameters(new_form)).value();
+  REQUIRE(new_rules.checks.size() == texts.size());
+  for (const auto& [name, check] : new_rules.checks) {
+    CHECK(name.find("sesame") == std::string::npos);
+    CHECK(check.script == old_rules.checks.at(name).script);
+    CHECK(check.agent_check == old_rules.checks.at(name).agent_check);
+    CHECK(check.script.empty() == name.starts_with("http"));
+    CHECK_FALSE(tracker_parameters(new_form).contains("script-" + name));
+    CHECK_FALSE(tracker_parameters(old_form).contains("relevo_check-" + name));
+  }
+  CHECK(edit::vip::checks_of(old_form, "a") == parsed_checks(texts));
+  CHECK(edit::vip::checks_of(new_form, "a") == parsed_checks(texts));
+}
+
+TEST_CASE("vip: a check that an earlier release has named after a secret is renamed by the next change", "[vip]") {
+  auto document = two_nodes();
+  edit::Draft draft(document);
+  edit::vip::set_tracker(draft, "vip-checks",
+                         {{"",
+                           {{"check-db--psesame", "fall=7"},
+                            {"script-db--psesame", "db -psesame"},
+                            {"instance-a", "checks=db--psesame:-10"}}}});
+  CHECK(agents::tracker::read_rules(tracker_parameters(draft.document()))->checks.at("db--psesame").has_secret_name);
+  CHECK(edit::vip::reported_check(draft.document(), "a", "#1") == "db -psesame");
+  const auto changed = with_checks(draft.document(), "b", {"command true"});
+  CHECK(edit::vip::checks_of(changed, "a") == parsed_checks({"command db -psesame"}));
+  CHECK(tracker_parameters(changed).at("instance-a") == "checks=command:-10");
+  CHECK(tracker_parameters(changed).at("check-command") == "fall=7");
+  CHECK_FALSE(tracker_parameters(changed).contains("script-db--psesame"));
+}
+
+TEST_CASE("vip: the typed form needs every node to be online with release 0.5", "[vip]") {
+  auto document = two_nodes();
+  for (const auto* node : {"nodo1", "nodo2"}) {
+    CHECK(edit::vip::check_form(document, true) == edit::vip::CheckForm::script);
+    const auto state = document.section("status").append_child("node_state");
+    xml::set_attribute(state, "uname", node);
+    xml::set_attribute(state, "crmd", "online");
+  }
+  CHECK(edit::vip::check_form(document, true) == edit::vip::CheckForm::typed);
+  CHECK(edit::vip::check_form(document, false) == edit::vip::CheckForm::script);
 }
 
 TEST_CASE("vip: checks can be added and replaced, and removing all of them removes their resource and constraints",
           "[vip]") {
   const auto first = with_checks(two_nodes(), "a", {"process nginx", "command a b", "command a-b"});
-  CHECK(edit::vip::checks_of(first, "a") == std::vector<std::string>{"pidof nginx", "a b", "a-b"});
+  CHECK(edit::vip::checks_of(first, "a") == parsed_checks({"process nginx", "command a b", "command a-b"}));
   const auto both = with_checks(first, "b", {"process nginx"});
   const auto other = with_checks(both, "a", {"file /x"});
-  CHECK(edit::vip::checks_of(other, "a") == std::vector<std::string>{"test -e /x"});
-  CHECK(edit::vip::checks_of(other, "b") == std::vector<std::string>{"pidof nginx"});
+  CHECK(edit::vip::checks_of(other, "a") == parsed_checks({"file /x"}));
+  CHECK(edit::vip::checks_of(other, "b") == parsed_checks({"process nginx"}));
   const auto none = with_checks(with_checks(other, "a", {}), "b", {});
   CHECK_FALSE(edit::id_exists(none, "vip-checks"));
   CHECK(xml::equal(none.section("constraints"), two_nodes().section("constraints")));

@@ -6,6 +6,7 @@
 #include "common/message/codes/run.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/resource_view.hpp"
+#include "resmgr/model/check_secrets.hpp"
 
 namespace relevo::cli::run_file::file_test {
 namespace {
@@ -33,8 +34,8 @@ TEST_CASE("'relevo run' routes an address outside the subnets, and another host 
 
   const auto plain = first_cib(file, FirstCib::with_addresses, in_subnet, {}).value();
   edit::Draft stays_routed(routed), stays_plain(plain);
-  write_file(stays_routed, file, in_subnet);
-  write_file(stays_plain, file, outside_subnets);
+  write_file(stays_routed, file, in_subnet, edit::vip::CheckForm::script);
+  write_file(stays_plain, file, outside_subnets, edit::vip::CheckForm::script);
   CHECK(stays_routed.operations().empty());
   CHECK(stays_plain.operations().empty());
 }
@@ -58,14 +59,25 @@ TEST_CASE("a mistake in the file of 'relevo run' is reported with its cause") {
   CHECK_THAT(file.error().reason.text(), Catch::Contains(cause) && Catch::Contains("run.yaml"));
 }
 
+TEST_CASE("neither an error nor the masked file of 'relevo run' shows the secret of a check") {
+  for (const auto* check : {"http http://user:sesame@localhost/", "http http://10.0.0.9/?key=sesame"})
+    CHECK(file_with(two_nodes, fmt::format("[{{address: 10.0.0.9, checks: '{}'}}]", check).c_str())
+              .error()
+              .reason.text()
+              .find("sesame") == std::string::npos);
+  const auto file =
+      file_with(two_nodes, R"([{address: 10.0.0.9, checks: ["command a\nb sesame", "http /?k=sesame"]}])").value();
+  CHECK(model::without_check_secrets("relevo-run-file", shared_text(file)).find("sesame") == std::string::npos);
+}
+
 TEST_CASE("removing an address from the file of 'relevo run' leaves nothing of it in the CIB") {
   const auto before =
       file_with(two_nodes, "[10.0.0.9, {address: [10.0.0.7, 10.0.0.8], prefer: b, checks: tcp 80}]").value();
   const auto document = first_cib(before, FirstCib::with_addresses, in_subnet, {}).value();
   edit::Draft draft(document);
-  write_file(draft, before, in_subnet);
+  write_file(draft, before, in_subnet, edit::vip::CheckForm::script);
   CHECK(draft.operations().empty());
-  write_file(draft, file_with(two_nodes).value(), in_subnet);
+  write_file(draft, file_with(two_nodes).value(), in_subnet, edit::vip::CheckForm::script);
   const auto fresh = first_cib(file_with(two_nodes).value(), FirstCib::with_addresses, in_subnet, {}).value();
   for (const auto* section : {"resources", "constraints"})
     CHECK(xml::print(draft.document().section(section)) == xml::print(fresh.section(section)));
