@@ -9,7 +9,6 @@
 #include "cli/diagnosis/doctor/doctor.hpp"
 #include "cli/diagnosis/doctor/local.hpp"
 #include "cli/diagnosis/trial/trial.hpp"
-#include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
@@ -67,20 +66,6 @@ Status run_periodic_work(const io::Root& root, bool all) {
   return run_periodic_checks(root, all).map([&] { trial::run_scheduled(root); });
 }
 
-int run_on_node(const Arguments& args) {
-  Selection selection;
-  selection.only = args.value("only");
-  selection.record = args.has("record");
-  if (::geteuid() != 0) return print_error({msg::doctor::node_command_needs_root(), ErrorKind::permission});
-  const auto root = io::find_root("");
-  if (args.has("periodic")) {
-    const auto done = run_periodic_work(root, args.has("all"));
-    return done ? exit_ok : print_error(done.error());
-  }
-  print_line(encode_facts(gather_facts(root, list_hosts(root), selection)));
-  return exit_ok;
-}
-
 }  // namespace
 
 void add_handlers(hostd::Handlers& handlers) {
@@ -116,16 +101,6 @@ Command command() {
              {"--json", "Print the findings as JSON"},
              {"--record", "Fail if a node cannot publish its takeover results for the status"},
              root_option}));
-}
-
-Command node_command() {
-  return Command(
-      "doctor-node", "", run_on_node,
-      Usage("[OPTIONS]", 0, 0, "Print the facts of this host for relevo-hostd.",
-            {{"--only ID", "Gather only the facts for this check or area"},
-             {"--record", "Publish the results of the takeover checks"},
-             {"--periodic", "Repeat and publish the takeover checks that have not passed, and print nothing"},
-             {"--all", "With --periodic, repeat all takeover checks"}}));
 }
 
 }  // namespace relevo::cli::doctor

@@ -103,13 +103,9 @@ Status check_witness_credentials(const io::Root& root, const config::DeviceConfi
   const auto files = witness::select_files(
       device.witness->location, [&](const std::string& name) { return io::read_file(root.config_dir() + "/" + name); });
   if (!files) return pass(files.error());
-  if (format == config::CredentialFormat::sas_token) {
-    const auto token = witness::parse_sas_token(files->credentials);
-    if (!token) return pass(token.error());
-    facts.token_expiry = token->expires.value_or(WallTime{}).seconds;
-  } else if (const auto key = witness::parse_access_key(files->credentials); !key) {
-    return pass(key.error());
-  }
+  const auto credentials = witness::read_credentials(format, files->credentials);
+  if (!credentials) return pass(credentials.error());
+  facts.token_expiry = credentials->expires.value_or(WallTime{}).seconds;
   struct stat file{};
   if (::stat(path.c_str(), &file) == 0 && (file.st_uid != ::geteuid() || (file.st_mode & (S_IRWXG | S_IRWXO)) != 0))
     return fail(msg::witness_report::credentials_exposed(path));

@@ -10,6 +10,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "resmgr/doctor/check_options.hpp"
+#include "resmgr/doctor/file_comments.hpp"
 #include "resmgr/doctor/packages.hpp"
 #include "resmgr/doctor/sockets.hpp"
 #include "resmgr/doctor/unit_checks.hpp"
@@ -133,20 +134,25 @@ class FileSearch {
   ServiceHost host_;
 };
 
-/// Returns the digest of the file as it is, and that of the file without the names of its node.
+/// Returns the digests of the file with and without its comments, each also without the names of its node.
 std::vector<std::string> digests_of(const std::string& path, const std::vector<std::string>& own_names) {
   std::error_code ignored;
   const auto status = fs::status(path, ignored);
   // Packages generate these for each host.
   const bool is_per_host = matches_any(path, {"*/rndc.key", "*/debian.cnf", "*/ssh_host_*", "*.db", "*.tdb", "*.lmdb"});
   if (is_per_host || !fs::is_regular_file(status)) return {fs::read_symlink(path, ignored).string()};
-  auto text = fmt::format("{:o} {}", static_cast<unsigned>(status.permissions()),
-                          io::read_file(path, max_service_file).value_or(std::to_string(fs::file_size(path, ignored))));
-  const auto exact = model::md5_hex(text);
-  for (const auto& name : own_names)
-    for (auto at = text.find(name); !name.empty() && at != std::string::npos; at = text.find(name, at))
-      text.erase(at, name.size());
-  return {exact, model::md5_hex(text)};
+  const auto mode = static_cast<unsigned>(status.permissions());
+  const auto content = io::read_file(path, max_service_file).value_or(std::to_string(fs::file_size(path, ignored)));
+  std::vector<std::string> digests;
+  for (const auto& version : {content, without_comments(content)}) {
+    auto text = fmt::format("{:o} {}", mode, version);
+    digests.push_back(model::md5_hex(text));
+    for (const auto& name : own_names)
+      for (auto at = text.find(name); !name.empty() && at != std::string::npos; at = text.find(name, at))
+        text.erase(at, name.size());
+    digests.push_back(model::md5_hex(text));
+  }
+  return digests;
 }
 
 }  // namespace

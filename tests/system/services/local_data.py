@@ -56,8 +56,9 @@ def wait_data(lab: Lab, node: str, expected: dict[str, list[str]], when: str) ->
 
 
 def run_periodic_checks(lab: Lab, node: str) -> None:
+    # The operation is refused while the cluster is busy.
     wait_until("the periodic checks have run",
-               lambda: shell(lab, node, "relevo doctor-node --periodic && echo done", check=False) == "done", 90, 1)
+               lambda: not shell(lab, node, "echo {} | relevo host-operation periodic-checks >/dev/null", check=False), 90, 1)
 
 
 def doctor_notes(lab: Lab) -> list[str]:
@@ -122,7 +123,7 @@ def life(lab: Lab) -> None:
     expect(listed_data(lab) == {"app": []} and not doctor_notes(lab), "the suggested option ends the note")
 
     shell(lab, "nodo1", "relevo service remove app")
-    expect(ODD_FILE in shell(lab, "nodo1", add), "the addition warns about a file that the unit opens")
+    expect(ODD_FILE in shell(lab, "nodo1", add + " --everywhere"), "the addition warns about a file that one instance opens")
     expect(listed_data(lab) == found, "the note exists when the addition ends")
     shell(lab, "nodo1", "relevo service remove app")
     for node in lab.nodes():
