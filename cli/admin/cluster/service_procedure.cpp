@@ -7,6 +7,7 @@
 #include "cli/hostd/client/client.hpp"
 #include "cli/plans/service/removal.hpp"
 #include "cli/session/address_conflicts.hpp"
+#include "cli/session/sequence_plan.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/timed_question.hpp"
@@ -39,11 +40,11 @@ Status confirm_local_data() {
   return may_continue("Continue? [Y/n] ", 30s) ? Status() : fail(msg::service_placement::declined());
 }
 
-/// Runs a procedure, and returns the exit code. For a preview, `planned` receives the change.
-int run_procedure(session::Session& session, procedure::StepMachine& procedure, cib::Edit* planned = nullptr) {
+/// Runs a procedure, and returns the exit code. For a preview, `planned` receives the last step.
+int run_procedure(session::Session& session, procedure::StepMachine& procedure, Step* planned = nullptr) {
   const auto show = [planned](const Step& step) {
     print_messages(step);
-    if (planned != nullptr) *planned = step.edit;
+    if (planned != nullptr) *planned = step;
   };
   const auto done = resource_admin::run_procedure(
       session, procedure,
@@ -60,9 +61,11 @@ int show_plan(session::Session& session, std::vector<cib::Operation> operations)
 
 int run_or_preview(session::Session& session, procedure::StepMachine& procedure, service::Mode mode) {
   if (mode == service::Mode::apply) return run_procedure(session, procedure);
-  cib::Edit planned;
-  const int code = run_procedure(session, procedure, &planned);
-  return code == exit_ok ? show_plan(session, std::move(planned.operations)) : code;
+  Step planned;
+  if (const int code = run_procedure(session, procedure, &planned); code != exit_ok) return code;
+  if (planned.previewed_commits.empty()) return show_plan(session, std::move(planned.edit.operations));
+  const auto shown = session::print_sequence_plan(session, planned.previewed_commits, service_client);
+  return shown ? exit_ok : print_error(shown.error());
 }
 
 int update_service(session::Session& session, const std::string& name, const service::Request& request,

@@ -23,11 +23,15 @@
 #include "common/log/log.hpp"
 #include "common/message/codes/api.hpp"
 #include "common/message/codes/http_api.hpp"
+#include "common/message/codes/prediction.hpp"
 #include "common/message/codes/procedure.hpp"
 #include "common/message/codes/service_api.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/forecast/effects.hpp"
+#include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/secret.hpp"
 #include "resmgr/status/conditions.hpp"
+#include "resmgr/status/plan_text.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -140,6 +144,27 @@ json node_checks_json(const Request& request, const ProcedureResult& result) {
   return checks;
 }
 
+/// The actions of a preview show only `last.edit`, and a client assumes that a restart starts each resource where it
+/// has stopped. Returns a warning for each other start or move that the commits of the restart cause.
+Result<std::vector<UserMessage>> later_action_warnings(const Reading& read, const service::Step& last) {
+  std::vector<UserMessage> warnings;
+  if (last.previewed_commits.empty()) return warnings;
+  const auto shown = forecast::effects_in_sequence(*read.document, {last.edit.operations}, read.conditions);
+  const auto all = forecast::effects_in_sequence(*read.document, last.previewed_commits, read.conditions);
+  if (!shown || !all) return pass(shown ? all.error() : shown.error());
+  const procedure::Observation before(*read.document, read.conditions.now);
+  for (const auto& change : all->changes) {
+    const bool is_shown = std::ranges::any_of(shown->changes, [&](const forecast::Change& one) {
+      return one.resource == change.resource && one.to == change.to;
+    });
+    const bool is_elsewhere =
+        !change.to.empty() && before.active(model::primitive_id_string(change.resource), change.to).empty();
+    if (!is_shown && (is_elsewhere || change.is_blocked))
+      warnings.push_back(msg::prediction::later_action(status::change_message(change)));
+  }
+  return warnings;
+}
+
 /// `request` is set for the procedures that check the nodes.
 Result<json> procedure_preview(const ServiceCall& call, const std::string& command,
                                const std::optional<Request>& request, const ProcedureResult& result) {
@@ -151,6 +176,9 @@ Result<json> procedure_preview(const ServiceCall& call, const std::string& comma
   PlannedChange planned;
   planned.equivalent_command = command;
   planned.warnings = result.last.warnings;
+  const auto later = later_action_warnings(*result.read, result.last);
+  if (!later) return pass(later.error());
+  planned.warnings.insert(planned.warnings.end(), later->begin(), later->end());
   auto preview = service_preview(call, *result.read->document, result.read->conditions, result.last.edit.operations,
                                  std::move(planned));
   if (!preview) return pass(preview.error());
