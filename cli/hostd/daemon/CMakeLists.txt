@@ -1,4 +1,4 @@
 relevo_library(cli_hostd_daemon SHELL DEPS relevo_cli_hostd_core relevo_cli_hostd_helper relevo_cli_hostd_protocol
   relevo_common_base relevo_common_health relevo_common_config relevo_common_io relevo_common_io_http relevo_common_io_tls relevo_common_log
-  relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_unit_guard nlohmann_json::nlohmann_json PkgConfig::SODIUM)
+  relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_events_log relevo_resmgr_unit_guard nlohmann_json::nlohmann_json PkgConfig::SODIUM)
 target_compile_definitions(relevo_cli_hostd_daemon PRIVATE RELEVO_VERSION="${PROJECT_VERSION}")

@@ -2,6 +2,8 @@
 // history differs, so it receives the events that it missed while offline or partitioned (resmgr/events/log/merge.hpp).
 #pragma once
 
+#include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -27,6 +29,11 @@ class HistorySync {
  private:
   /// Sends the summary of the local history to the named hosts, and stores the events that they return.
   void fetch(const std::vector<std::string>& names, const HistorySummary& summary, bool is_full);
+  /// Notes where the reply of a host was cut, so that a later request of this round continues there.
+  void note_rest(const std::string& name, const HistoryDelta& delta);
+  /// Stores the texts, and then fetches the next part of a reply that was cut.
+  void merge(const HistoryTexts& fetched, const HistorySummary& summary);
+  void fetch_rest(const HistorySummary& summary);
 
   io::Loop& loop_;
   const SharedData& shared_data_;
@@ -34,7 +41,10 @@ class HistorySync {
   HelperClient& helper_;
   io::Timer timer_;
   bool is_syncing_ = false;
-  Instant full_round_at_;  ///< when a round must compare the whole history again
+  std::map<std::string, std::string> rests_;               ///< by host, the point at which its reply was cut
+  std::set<std::pair<std::string, std::string>> resumed_;  ///< the points that this round has asked for
+  bool has_learned_ = false, lacks_rest_ = false;          ///< describe this round
+  Instant full_round_at_;                                  ///< when a round must compare the whole history again
 };
 
 }  // namespace relevo::cli::hostd

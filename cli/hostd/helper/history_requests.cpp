@@ -71,6 +71,8 @@ void HistoryRequests::send_delta(const HistorySummary& summary, const Respond<Hi
   events::LogSummary theirs{std::max<std::int64_t>(summary.since, 0), {}};
   for (const auto& [hour, digest] : summary.hours)
     if (const auto number = parse_int(hour)) theirs.hours[*number] = digest;
+  if (const auto point = summary.hours.find(events::resume_key); point != summary.hours.end())
+    theirs.resume_at = point->second;
   const auto delta = std::make_shared<events::LogDelta>();
   loop_.offload([delta, theirs = std::move(theirs), file = file_,
                  now = loop_.wall()] { *delta = file->delta_for(theirs, max_history_reply_size, now); },

@@ -65,7 +65,25 @@ std::string digest_of(std::vector<std::string_view> lines) {
   return model::md5_hex(all);
 }
 
+/// Removes the lines that an earlier reply had. Its first line is sent again, so that a merge can order the lines of
+/// one second. Returns whether that line is the last one now.
+bool drop_sent_lines(std::vector<std::string_view>& lines, const std::string& resume_at, std::int64_t time) {
+  const auto first_sent = std::ranges::find_if(
+      lines, [&](std::string_view line) { return time_of(line) == time && resume_point(line) == resume_at; });
+  if (first_sent == lines.end()) {  // a merge has replaced the line
+    std::erase_if(lines, [&](std::string_view line) { return time_of(line) > time; });
+    return false;
+  }
+  lines.erase(first_sent + 1, lines.end());
+  return true;
+}
+
 }  // namespace
+
+std::string resume_point(std::string_view delta) {
+  const auto line = delta.substr(0, delta.find('\n'));
+  return fmt::format("{} {}", time_of(line), model::md5_hex(line));
+}
 
 void HourIndex::update(const Reader& read, std::size_t unchanged, std::size_t size) {
   size_ = size;
@@ -108,18 +126,31 @@ LogSummary HourIndex::summary(WallTime now, std::int64_t since) const {
 
 LogDelta HourIndex::delta_for(const Reader& read, const LogSummary& theirs, std::size_t max_bytes, WallTime now) const {
   const auto since = std::max(theirs.since, kept_since(now));
+  const auto resume_time = parse_int(std::string_view(theirs.resume_at).substr(0, theirs.resume_at.find(' ')));
   LogDelta delta;
+  bool has_new_line = false;
   for (auto one = hours_.rbegin(); one != hours_.rend() && one->first * hour_seconds >= since; ++one) {
     const auto& [number, hour] = *one;
+    if (resume_time && number > *resume_time / hour_seconds) continue;
     const auto known = theirs.hours.find(number);
     if (hour.digest.empty() || (known != theirs.hours.end() && known->second == hour.digest)) continue;
     const auto range = read(hour.begin, hour.end);
-    auto found = lines_by_hour(range);
+    auto lines = std::move(lines_by_hour(range)[number]);
+    bool is_repeated =
+        resume_time && number == *resume_time / hour_seconds && drop_sent_lines(lines, theirs.resume_at, *resume_time);
+    // One hour can be larger than any message between hosts. If it never arrived, each round would read it again.
+    auto first = lines.end();
+    for (auto size = delta.text.size(); first != lines.begin(); --first) {
+      size += std::prev(first)->size();
+      delta.has_more = has_new_line && size > max_bytes;
+      if (delta.has_more) break;
+      has_new_line = has_new_line || !is_repeated;
+      is_repeated = false;
+    }
     std::string text;
-    for (const auto line : found[number]) text += line;
-    delta.has_more = !delta.text.empty() && delta.text.size() + text.size() > max_bytes;
-    if (delta.has_more) break;
+    for (; first != lines.end(); ++first) text += *first;
     delta.text.insert(0, text);
+    if (delta.has_more) break;
   }
   return delta;
 }

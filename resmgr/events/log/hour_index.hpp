@@ -18,13 +18,19 @@ namespace relevo::events {
 struct LogSummary {
   std::int64_t since = 0;                     ///< seconds since 1970; older entries may have been removed
   std::map<std::int64_t, std::string> hours;  ///< a digest for each hour that has entries, by hours since 1970
+  std::string resume_at{};  ///< a result of resume_point(), to ask for the lines before the last LogDelta
 };
 
 /// The lines to send to another host.
 struct LogDelta {
   std::string text;
-  bool has_more = false;  ///< more hours differ than fit into `text`
+  bool has_more = false;  ///< more lines differ than fit into `text`
 };
+
+/// The key under which LogSummary::resume_at is sent among the hours. Earlier releases skip a key that is not a number.
+inline constexpr const char* resume_key = "resume";
+/// Returns a text that identifies the first line of a LogDelta.
+[[nodiscard]] std::string resume_point(std::string_view delta);
 
 /// Knows the position and the digest of each hour of one history.
 class HourIndex {
@@ -37,8 +43,8 @@ class HourIndex {
 
   /// Returns the digests of the hours from `since` onwards, in seconds since 1970.
   [[nodiscard]] LogSummary summary(WallTime now, std::int64_t since = 0) const;
-  /// Returns the lines of the hours whose digest differs from that in `theirs`. The newest hours are selected first, up
-  /// to `max_bytes` bytes. At least one differing hour is returned, whatever its size.
+  /// Returns the lines of the hours whose digest differs from that in `theirs`. The newest lines are selected first, up
+  /// to `max_bytes` bytes. At least one new line is returned, whatever its size.
   [[nodiscard]] LogDelta delta_for(const Reader& read, const LogSummary& theirs, std::size_t max_bytes,
                                    WallTime now) const;
   /// Returns the offset before which merge() would neither change nor need a line, given these lines of another host.

@@ -67,10 +67,11 @@ bool has_codes(const Line& line) {
 /// The result is preferred to both lines, so hosts of earlier releases adopt it too. Returns whether `line` has
 /// changed.
 bool adopt_codes(Line& line, const Line& other) {
-  if (has_codes(line) || !has_codes(other) || stored_texts(line.entry) != stored_texts(other.entry)) return false;
+  if (has_codes(line) || !has_codes(other)) return false;
   auto json = parse_json(line.text);
   const auto source = parse_json(other.text);
-  if (!json.is_object() || !source.contains(codes_member)) return false;
+  if (!json.is_object() || !source.contains(codes_member) || !source.contains("what")) return false;
+  if (!json.contains("what") || json["what"] != source["what"]) return false;
   json[codes_member] = source[codes_member];
   auto text = json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
   if (text >= line.text) return false;
@@ -78,11 +79,37 @@ bool adopt_codes(Line& line, const Line& other) {
   return true;
 }
 
+/// Returns the members by which a merge identifies and prefers a long change, without parsing its JSON. A merge reads
+/// whole hours, and a burst of such changes fills an hour with megabytes. A quote inside a string is escaped, so the
+/// text of a member cannot occur there.
+std::optional<Entry> skim_long_change(std::string_view line) {
+  constexpr std::size_t long_line = 2048;
+  constexpr std::string_view start = R"({"at":)";
+  // A line that a crash has truncated is followed by the next one without a line break.
+  if (line.size() < long_line || line.rfind(start) != 0 || !line.ends_with(R"("]})")) return std::nullopt;
+  const auto value_of = [&](std::string_view member, char end) {
+    const auto at = line.find(member);
+    const auto rest = at == std::string_view::npos ? std::string_view() : line.substr(at + member.size());
+    return rest.substr(0, rest.find(end));
+  };
+  const auto time = parse_int(value_of(start, ','));
+  auto entry = event_entry({time.value_or(0)}, {});
+  entry.version = value_of(R"(,"version":")", '"');
+  entry.fingerprint_after = value_of(R"(,"to":")", '"');
+  if (line.find(R"(,"undo":[")") != std::string_view::npos) entry.undo.emplace_back();
+  if (!time || entry.version.empty() || entry.fingerprint_after.empty()) return std::nullopt;
+  return entry;
+}
+
 /// Parses a history and drops truncated lines. Valid JSON in an unknown format may come from a later release. It is
 /// kept, with the time of the preceding line.
 std::vector<Line> read_lines(std::string_view text) {
   std::vector<Line> out;
   for (auto& line : split(text, '\n')) {
+    if (auto change = skim_long_change(line)) {
+      out.push_back({std::move(line), std::move(*change)});
+      continue;
+    }
     auto read = decode(line);
     if (read.empty() && parse_json(line).is_discarded()) continue;
     if (read.empty()) read.push_back(event_entry(out.empty() ? WallTime{} : out.back().entry.at, {}));
@@ -134,8 +161,16 @@ class EventLogMerger {
     for (auto line = theirs.rbegin(); line != theirs.rend(); ++line) {
       const auto known = find(line->entry);
       if (known) {
-        before = lines_[*known].position & ~std::size_t{1};
+        auto& own = lines_[*known];
+        const auto time = own.entry.at.seconds;
         keep_preferred(*known, std::move(*line));
+        // The line that follows it may have received its earlier time in a previous merge, and has then overtaken it.
+        if (own.entry.at.seconds != time && own.position > before) {
+          own.position = before;
+          own.order = --order;
+        } else {
+          before = own.position & ~std::size_t{1};
+        }
         continue;
       }
       if (key_of(line->entry).empty())

@@ -79,8 +79,9 @@ LogDelta delta_for(std::string_view own, const LogSummary& theirs, std::size_t m
 std::string asked(const std::string& own, const std::string& other, std::size_t most = much) {
   const WallTime now{begin + 100'000};
   auto text = own;
-  while (true) {
-    const auto answer = delta_for(other, summarize(text, now), most, now);
+  for (auto summary = summarize(text, now);;) {
+    const auto answer = delta_for(other, summary, most, now);
+    summary.resume_at = resume_point(answer.text);
     const auto offset = index_of(text).merge_offset(answer.text);
     text = text.substr(0, offset) + merge(text.substr(offset), answer.text);
     if (!answer.has_more) return text;
@@ -381,6 +382,32 @@ TEST_CASE("index: an update after a change at the end gives the result of indexi
     REQUIRE(index.summary(now).hours == summarize(text, now).hours);
     REQUIRE(index.delta_for(reader_of(text), {}, much, now).text == delta_for(text, {}, much, now).text);
   }
+}
+
+TEST_CASE("index: an hour that is larger than a reply arrives in parts, and in its order", "[journal]") {
+  constexpr std::size_t limit = 20'000;
+  std::vector<Entry> changes, later;
+  for (int number = 0; number < 60; ++number) {
+    // Each second has more changes than a reply can hold.
+    changes.push_back(change(number / 20, number, number + 1));
+    changes.back().undo = {std::string(3000, 'x')};
+    later.push_back(changes.back());
+    later.back().at.seconds = begin + (number + 3) / 20;
+  }
+  const auto other = text_of(changes);
+  const auto first = delta_for(other, {}, limit, {begin});
+  CHECK(first.has_more);
+  CHECK(first.text.size() <= limit);
+  CHECK(asked("", other, limit) == other);
+  CHECK(asked(text_of(later), other, limit) == other);
+  CHECK(asked(other, text_of(later), limit) == other);
+}
+
+TEST_CASE("merge: a long change that a crash has truncated is dropped", "[journal]") {
+  auto entry = change(1, 0, 1);
+  entry.undo = {std::string(3000, 'x')};
+  const auto line = text_of({entry}), complete = text_of({change(2, 1, 2)});
+  CHECK(merge(line.substr(0, line.size() - 5) + line + complete, "") == complete);
 }
 
 TEST_CASE("index: a merge begins at the older copy of an entry, however late the other host recorded it", "[journal]") {
