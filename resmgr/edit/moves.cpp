@@ -13,15 +13,19 @@ namespace relevo::edit {
 std::string moves_text(const ResourceLocations& before, const ResourceLocations& after) {
   constexpr std::size_t max_listed = 5;
   std::vector<std::string> moves;
+  auto vacated = before;
+  std::erase_if(vacated, [&](const auto& location) { return after.contains(location); });
   for (const auto& [id, node] : after) {
-    const auto old = before.find(id);
-    if (old == before.end())
-      moves.push_back(fmt::format("{} started on {}", model::primitive_id(id), node));
-    else if (old->second != node)
+    if (before.contains({id, node})) continue;
+    if (const auto old = vacated.lower_bound({id, ""}); old != vacated.end() && old->first == id) {
       moves.push_back(fmt::format("{} moved from {} to {}", model::primitive_id(id), old->second, node));
+      vacated.erase(old);
+    } else {
+      moves.push_back(fmt::format("{} started on {}", model::primitive_id(id), node));
+    }
   }
-  for (const auto& [id, node] : before)
-    if (!after.contains(id)) moves.push_back(fmt::format("{} stopped on {}", model::primitive_id(id), node));
+  for (const auto& [id, node] : vacated)
+    moves.push_back(fmt::format("{} stopped on {}", model::primitive_id(id), node));
   if (moves.size() <= max_listed) return join(moves, ", ");
   const auto rest = moves.size() - max_listed;
   moves.resize(max_listed);

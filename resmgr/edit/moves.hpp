@@ -1,13 +1,15 @@
 // Summarizes in one line which resources started, moved or stopped.
 #pragma once
 
-#include <map>
+#include <set>
 #include <string>
+#include <utility>
 
 namespace relevo::edit {
 
-/// Maps each active resource to its node. A clone instance has its number in the key: `web:0`.
-using ResourceLocations = std::map<std::string, std::string>;
+/// The active resources, each with a node. Only an instance of a globally unique clone has a number, as in `web:0`.
+/// The instances of an anonymous clone are interchangeable, and their numbers change from one plan to the next.
+using ResourceLocations = std::set<std::pair<std::string, std::string>>;
 
 /// Returns a text such as `VIP moved from n1 to n2, web started on n2`, or an empty string if nothing differs.
 /// It lists at most five differences and counts the rest.

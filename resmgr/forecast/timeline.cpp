@@ -57,7 +57,9 @@ void Timeline::lose_node(const scheduler::ClusterState& before, std::string_view
   end_ = recovery;
   for (const auto& instance : active_instances(before)) {
     if (!instance.is_on(node)) continue;
-    stops_.try_emplace(instance.name);
+    const auto row = std::find_if(before.instances.begin(), before.instances.end(),
+                                  [&](const auto& one) { return one.name == instance.name; });
+    stops_[std::string(row->history_name)].try_emplace(row->name == row->history_name ? "" : instance.node);
     if (instance.has_promoted_role) demotes_.try_emplace(instance.primitive);
   }
 }
@@ -73,7 +75,7 @@ void Timeline::add(const Forecast& forecast) {
       if (action.task == Task::fence || action.task == Task::unfence)
         time = add_fence(plan, action, time);
       else if (action.resource != scheduler::no_entry && action.task <= Task::reload)
-        time = add_operation(forecast, plan.resources[action.resource], action, time);
+        time = add_operation(forecast, plan, action, time);
       ends[id] = time;
       end_ = later_of(end_, time);
     }
@@ -91,8 +93,9 @@ Estimate Timeline::add_fence(const scheduler::Plan& plan, const scheduler::Actio
   return begin;
 }
 
-Estimate Timeline::add_operation(const Forecast& forecast, const scheduler::PlannedResource& resource,
-                                 const scheduler::Action& action, Estimate begin) {
+Estimate Timeline::add_operation(const Forecast& forecast, const scheduler::Plan& plan, const scheduler::Action& action,
+                                 Estimate begin) {
+  const auto& resource = plan.resources[action.resource];
   const auto primitive = model::primitive_id_string(resource.name);
   if (action.task == Task::promote && demote_ends_.contains(primitive)) {
     const auto wait = times_.find(primitive, promotion_wait);
@@ -111,10 +114,16 @@ Estimate Timeline::add_operation(const Forecast& forecast, const scheduler::Plan
       downtimes_[resource.instance] =
           later_of({end.expected - found->second.expected, end.longest - found->second.longest, end.is_measured}, {});
   };
-  if (action.task == Task::stop) stops_.try_emplace(resource.instance, begin);
+  auto& stops = stops_[resource.name];
+  const auto node = resource.name == resource.instance ? "" : plan.nodes[action.node].name;
+  if (action.task == Task::stop) stops.try_emplace(node, begin);
   if (action.task == Task::demote) demotes_.try_emplace(primitive, begin);
   if (action.task == Task::demote) demote_ends_.try_emplace(primitive, end);
-  if (action.task == Task::start) end_outage(stops_, resource.instance);
+  if (action.task == Task::start && !stops.empty()) {
+    // An anonymous instance restarts on its node, or else replaces the instance that has been stopped the longest.
+    const auto oldest = std::ranges::min_element(stops, {}, [](const auto& stop) { return stop.second.expected; });
+    end_outage(stops, stops.contains(node) ? node : oldest->first);
+  }
   if (action.task == Task::promote) end_outage(demotes_, primitive);
   return end;
 }

@@ -64,12 +64,13 @@ class Timeline {
 
  private:
   Estimate add_fence(const scheduler::Plan& plan, const scheduler::Action& action, Estimate begin) const;
-  Estimate add_operation(const Forecast& forecast, const scheduler::PlannedResource& resource,
-                         const scheduler::Action& action, Estimate begin);
+  Estimate add_operation(const Forecast& forecast, const scheduler::Plan& plan, const scheduler::Action& action,
+                         Estimate begin);
 
   const OperationTimes& times_;
   FenceEnd fence_end_;
-  std::map<std::string, Estimate> stops_;                  ///< by instance
+  /// By the name in the history, and for an anonymous instance also by its node. Its number changes between plans.
+  std::map<std::string, std::map<std::string, Estimate>> stops_;
   std::map<std::string, Estimate> demotes_, demote_ends_;  ///< by primitive
   std::map<std::string, Estimate> downtimes_;
   Estimate end_;

@@ -5,7 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "cli/session/resource_location.hpp"
+#include "common/io/local_time.hpp"
+#include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::cli::cib_admin {
 namespace {
@@ -13,7 +14,11 @@ namespace {
 /// Returns where the primitives and instances run. Groups and clones would only repeat their members.
 edit::ResourceLocations primitive_locations(const session::Session& session) {
   edit::ResourceLocations locations;
-  for (const auto& instance : session::active_instances(session)) locations.emplace(instance.name, instance.node);
+  const auto now = io::local_now();
+  const auto cluster = scheduler::read_cluster_state(session.document(), now.at, now.utc_offset);
+  for (const auto& instance : cluster.instances)
+    for (const auto history : instance.active)
+      locations.emplace(instance.history_name, cluster.nodes[cluster.histories[history].node].name);
   return locations;
 }
 
