@@ -20,6 +20,7 @@
 #include "resmgr/daemon/waiting_runs.hpp"
 #include "resmgr/executor/agent_output.hpp"
 #include "resmgr/executor/core.hpp"
+#include "resmgr/executor/environment.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/fence_agents.hpp"
@@ -31,18 +32,12 @@ namespace {
 using executor::ChildDone;
 using executor::RunToken;
 
-executor::CoreOptions core_options(const AgentRunnerOptions& options, const std::string& state_folder,
-                                   const AgentEnvironment& environment) {
+executor::CoreOptions core_options(const AgentRunnerOptions& options, const AgentEnvironment& environment) {
   executor::CoreOptions core{options.node_name, options.node_id, options.environment};
   core.limits = {.runs = descriptor_budget().agents, .starts_per_tick = 8};
   core.batches_addresses = options.batches_addresses && has_batchable_defaults(environment);
-  core.environment["HA_RSCTMP"] = state_folder;
-  // The cluster's own tools first: agents call them by name or in HA_SBIN_DIR, and another stack's would find no
-  // cluster.
-  const auto& links = io::installation().links;
-  core.environment["HA_SBIN_DIR"] = links;
-  core.environment["PATH"] = links + ":/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-  if (!options.root.prefix.empty()) core.environment["RELEVO_ROOT"] = options.root.prefix;
+  for (auto& [name, value] : executor::host_variables(options.root.prefix, io::installation().links))
+    core.environment[name] = std::move(value);
   if (options.lease.count() > 0) core.environment["RELEVO_LEASE_SECONDS"] = std::to_string(options.lease.count());
   return core;
 }
@@ -75,7 +70,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
         options(std::move(o)),
         state_folder(options.root.prefix + "/run/resource-agents"),
         environment(l, options.root, [this](Note note) { say(std::move(note)); }),
-        core(core_options(options, state_folder, environment)),
+        core(core_options(options, environment)),
         alarm(l,
               [this] {
                 alarm_time.reset();

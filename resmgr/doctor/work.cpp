@@ -12,6 +12,7 @@
 #include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/model/storage_agents.hpp"
 #include "resmgr/model/unit_name.hpp"
+#include "resmgr/scheduler/ordering/agent_meta.hpp"
 #include "resmgr/takeover/dependencies.hpp"
 #include "resmgr/takeover/dlm_resources.hpp"
 
@@ -59,6 +60,7 @@ std::uint32_t bit_of_path(std::string_view path) {
   return 1U << (hash % 31);
 }
 
+/// Returns the meta attributes of the resource, which select its checks.
 std::map<std::string, std::string> meta_variables(const ClusterState& cluster, ResourceIndex index, NodeIndex node) {
   std::map<std::string, std::string> variables{{"CRM_meta_on_node", std::string(cluster.nodes[node].name)}};
   for (const auto& [name, value] : meta_attributes(cluster, index)) {
@@ -66,17 +68,6 @@ std::map<std::string, std::string> meta_variables(const ClusterState& cluster, R
     std::ranges::replace(key, '-', '_');
     variables.emplace(key, value);
   }
-  if (!enclosing_clone(cluster, index)) return variables;
-  const auto& clone = cluster.resources[index].clone;
-  variables.insert({{"CRM_meta_clone", "0"},
-                    {"CRM_meta_clone_max", std::to_string(clone.max)},
-                    {"CRM_meta_clone_node_max", std::to_string(clone.node_max)},
-                    {"CRM_meta_globally_unique", clone.unique ? "true" : "false"},
-                    {"CRM_meta_notify", clone.notify ? "true" : "false"}});
-  if (clone.promotable)
-    for (const std::string prefix : {"CRM_meta_promoted", "CRM_meta_master"})
-      variables.insert({{prefix + "_max", std::to_string(clone.promoted_max)},
-                        {prefix + "_node_max", std::to_string(clone.promoted_node_max)}});
   return variables;
 }
 
@@ -120,7 +111,7 @@ bool names_input_file(std::string_view name, const std::string& value) {
 }
 
 std::map<std::string, std::string> validation_parameters(const ResourceCheck& check) {
-  auto parameters = check.parameters;
+  auto parameters = check.agent_variables;
   // With a lower level, an agent checks only its parameters and not the host. Source: OCF resource agent API 1.1.
   parameters["OCF_CHECK_LEVEL"] = "10";
   return parameters;
@@ -181,6 +172,9 @@ std::vector<ResourceCheck> plan_resource_checks(const ClusterState& cluster, Nod
     // LVM-activate cannot read a shared volume group while lvmlockd is stopped, as it is on a node in standby.
     if (lacks_lvmlockd && resource.type == "LVM-activate") check.may_validate = false;
     check.is_invalid_elsewhere = invalid_elsewhere.contains(check.key);
+    const auto instance = instance_on(cluster, index, node);
+    check.instance = cluster.instances[instance].history_name;
+    if (check.may_validate) check.agent_variables = agent_variables(cluster, instance, node, "validate-all");
     check.parameters = meta_variables(cluster, index, node);
     for (const auto& [name, value] : parameters(cluster, resource.instances[0], node)) {
       check.parameters.emplace(name, value);

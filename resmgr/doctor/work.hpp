@@ -13,7 +13,7 @@ namespace relevo::doctor {
 struct ResourceCheck {
   std::string id, standard, provider, type;
   std::uint32_t key = 0;                          ///< see takeover::record_key()
-  std::map<std::string, std::string> parameters;  ///< includes the CRM_meta_* variables
+  std::map<std::string, std::string> parameters;  ///< includes the meta attributes, as CRM_meta_*
   std::vector<std::string> file_parameters;       ///< those that name a file which every host needs
   bool is_active = false, lacks_storage = false;  ///< see ResourceFacts
   bool may_validate = false;                      ///< the agent's `validate-all` may run
@@ -23,6 +23,8 @@ struct ResourceCheck {
   /// What the host lacks now, but gets from the cluster before the resource starts. No path ends with a slash.
   std::vector<std::string> later_mount_points, later_addresses, later_units;
   bool is_running = false;  ///< the resource is active on the host, has not failed, and has no pending operation
+  std::string instance{};   ///< the name that the agent receives; that of a globally unique clone has a number
+  std::map<std::string, std::string> agent_variables{};  ///< what the cluster would pass to `validate-all`
 
   /// Returns the value of a parameter, or an empty string.
   [[nodiscard]] std::string parameter(const std::string& name) const;

@@ -23,6 +23,15 @@ std::string meta_name(std::string name) {
 
 }  // namespace
 
+std::map<std::string, std::string> host_variables(const std::string& root, const std::string& tools) {
+  // The cluster's own tools come first. Agents call them by name or in HA_SBIN_DIR, and those of another stack would
+  // find no cluster.
+  std::map<std::string, std::string> variables{
+      {"HA_RSCTMP", root + "/run/resource-agents"}, {"HA_SBIN_DIR", tools}, {"PATH", tools + ":" + usual_path}};
+  if (!root.empty()) variables["RELEVO_ROOT"] = root;
+  return variables;
+}
+
 std::map<std::string, std::string> agent_environment(const Operation& op, const CoreOptions& options) {
   std::map<std::string, std::string> env{{"PATH", usual_path},
                                          {"LC_ALL", "C"},
@@ -61,6 +70,8 @@ std::map<std::string, std::string> agent_environment(const Operation& op, const 
   } else {
     env.erase(meta_name("interval"));
   }
+  // A command can call an agent on a host that is not a node.
+  if (options.node_name.empty()) return env;
   env.try_emplace(meta_name("on_node"), options.node_name);
   env.try_emplace(meta_name("on_node_uuid"), options.node_id);
   return env;

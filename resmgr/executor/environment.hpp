@@ -9,6 +9,11 @@
 
 namespace relevo::executor {
 
+/// Returns the variables that depend on the installation, for CoreOptions::environment. `root` is the prefix of all
+/// paths, and `tools` is the directory of the cluster's tools.
+[[nodiscard]] std::map<std::string, std::string> host_variables(const std::string& root, const std::string& tools);
+
+/// Builds the environment of every call of an OCF agent, by the executor or by a command.
 /// Source: OCF resource agent API 1.1. Pacemaker's own variables are there as well: many agents read them.
 [[nodiscard]] std::map<std::string, std::string> agent_environment(const Operation& operation,
                                                                    const CoreOptions& options);

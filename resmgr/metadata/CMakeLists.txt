@@ -1,3 +1,3 @@
 relevo_library(resmgr_metadata SHELL DEPS relevo_common_base relevo_common_io relevo_common_xml relevo_resmgr_edit
-  relevo_resmgr_model
+  relevo_resmgr_executor relevo_resmgr_model
   relevo_resmgr_secrets_store)

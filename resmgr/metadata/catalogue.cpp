@@ -18,6 +18,8 @@
 #include "common/message/codes/metadata.hpp"
 #include "common/xml/parse.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/executor/environment.hpp"
+#include "resmgr/executor/outcome.hpp"
 #include "resmgr/metadata/services.hpp"
 #include "resmgr/metadata/watchdog_agents.hpp"
 #include "resmgr/model/agent_class.hpp"
@@ -35,6 +37,7 @@ namespace fs = std::filesystem;
 using Names = std::set<std::string>;
 
 constexpr const char* agent_search_path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+constexpr std::chrono::seconds query_timeout(20);
 
 /// Returns the OCF root directories in search order: Relevo's, the system's, and Relevo's for agents that the system
 /// lacks.
@@ -72,39 +75,66 @@ Names fence_agents() {
 
 /// Runs a program and returns its standard output. Fails with not_found unless it succeeds and prints something.
 Result<std::string> run_for_output(io::ChildSpec spec, const std::string& name) {
-  constexpr std::chrono::seconds timeout(20);
-  spec.timeout = timeout;
+  spec.timeout = query_timeout;
   spec.output_limit = 1U << 20;
   spec.environment.insert({{"LC_ALL", "C"}, {"PATH", agent_search_path}});
   auto result = io::run_and_wait(spec);
   if (result.started && result.exit_code == 0 && !result.out.empty()) return std::move(result.out);
-  return fail(ErrorKind::not_found,
-              msg::metadata::query_failed(name, !result.started    ? message_argument(result.error)
-                                                : result.timed_out ? msg::metadata::query_timed_out(timeout.count())
-                                                                   : msg::metadata::exit_code(result.exit_code)));
+  return fail(ErrorKind::not_found, msg::metadata::query_failed(
+                                        name, !result.started    ? message_argument(result.error)
+                                              : result.timed_out ? msg::metadata::query_timed_out(query_timeout.count())
+                                                                 : msg::metadata::exit_code(result.exit_code)));
 }
 
-/// Returns the call of an OCF agent, with the environment variables that identify the agent and the resource.
-Result<io::ChildSpec> ocf_program(const Agent& agent, const std::string& resource, const std::string& action) {
+/// Returns the path of an OCF agent.
+Result<std::string> ocf_program(const Agent& agent) {
   // A name from the CIB has not been parsed yet. It must not select a program outside the agent directories.
   if (const auto valid = parse_agent(to_string(agent)); !valid) return pass(valid.error());
-  for (const auto& dir : ocf_roots()) {
-    const auto program = fmt::format("{}/resource.d/{}/{}", dir, agent.provider, agent.type);
-    if (::access(program.c_str(), X_OK) != 0) continue;
-    io::ChildSpec spec{program, {action}, {}};
-    spec.environment = {{"OCF_ROOT", dir},
-                        {"OCF_RA_VERSION_MAJOR", "1"},
-                        {"OCF_RA_VERSION_MINOR", "1"},
-                        {"OCF_RESOURCE_TYPE", agent.type},
-                        {"OCF_RESOURCE_PROVIDER", agent.provider},
-                        {"OCF_RESOURCE_INSTANCE", resource}};
-    return spec;
-  }
+  for (const auto& dir : ocf_roots())
+    if (auto program = fmt::format("{}/resource.d/{}/{}", dir, agent.provider, agent.type);
+        ::access(program.c_str(), X_OK) == 0)
+      return program;
   return fail(ErrorKind::not_found, msg::metadata::agent_missing(to_string(agent)));
 }
 
+/// Returns the call of an OCF agent, with the environment that the resource manager would give to it. The exception is
+/// the lease of a virtual IP, which nothing would renew.
+Result<io::ChildSpec> ocf_call(const Run& run, std::map<std::string, std::string> parameters) {
+  const auto program = ocf_program(run.agent);
+  if (!program) return pass(program.error());
+  // A user can override these two, which the executor takes from the operation.
+  const auto milliseconds = [&](const char* name, std::int64_t fallback) {
+    const auto given = parameters.find(name);
+    return std::chrono::milliseconds(given == parameters.end() ? fallback
+                                                               : parse_int(given->second).value_or(fallback));
+  };
+  executor::Operation operation;
+  operation.resource = run.resource;
+  operation.provider = run.agent.provider;
+  operation.type = run.agent.type;
+  operation.task = run.action;
+  operation.interval = milliseconds("CRM_meta_interval", 0);
+  operation.timeout = milliseconds("CRM_meta_timeout", to_ms(run.timeout));
+  operation.parameters = std::move(parameters);
+  const auto root = io::find_root(run.root).prefix;
+  io::ChildSpec spec{*program, {run.action}, {}};
+  spec.environment =
+      executor::agent_environment(operation, {"", "", executor::host_variables(root, io::installation().links)});
+  if (run.trace) spec.environment.insert({{"OCF_TRACE_RA", "1"}, {"OCF_TRACE_FILE", "/dev/stderr"}});
+  add_agent_variables(spec.environment, root);
+  spec.timeout = run.timeout;
+  return spec;
+}
+
+/// Removes the second copy of an exit reason, which a built-in agent prints for the executor.
+std::string without_encoded_reasons(const std::string& output) {
+  auto lines = split(output, '\n');
+  std::erase_if(lines, [](const std::string& line) { return line.starts_with(executor::encoded_reason_prefix); });
+  return join(lines, "\n");
+}
+
 Result<std::string> ocf_metadata(const Agent& agent) {
-  auto spec = ocf_program(agent, agent.type, "meta-data");
+  auto spec = ocf_call({agent, agent.type, "meta-data", {}, query_timeout}, {});
   return spec ? run_for_output(std::move(*spec), agent.type) : Result<std::string>(pass(spec.error()));
 }
 
@@ -220,8 +250,8 @@ Result<std::string> metadata(const Agent& agent) {
 std::string title(const Agent& agent) {
   constexpr std::size_t max_script_size = 1U << 20;
   if (model::agent_class(agent.standard).follows_ocf_api)
-    if (const auto spec = ocf_program(agent, agent.type, "meta-data"))
-      if (const auto script = io::read_file(spec->program, max_script_size); script && script->starts_with("#!"))
+    if (const auto program = ocf_program(agent))
+      if (const auto script = io::read_file(*program, max_script_size); script && script->starts_with("#!"))
         if (auto shortdesc = shortdesc_from_source(*script)) return *shortdesc;
   const auto text = metadata(agent);
   if (!text) return {};
@@ -258,18 +288,7 @@ std::map<std::string, std::string> parameters_from_environment() {
 Result<RunResult> run(const Run& run) {
   if (!model::agent_class(run.agent.standard).follows_ocf_api)
     return fail(ErrorKind::unsupported, msg::metadata::manual_run_needs_ocf(to_string(run.agent)));
-  auto spec = ocf_program(run.agent, run.resource, run.action);
-  if (!spec) return pass(spec.error());
-  // The directory does not exist until the cluster has started. If it cannot be created, the agent reports that.
-  const auto state_directory = io::find_root(run.root).prefix + "/run/resource-agents";
-  std::ignore = io::make_directories(state_directory);
-  const auto& links = io::installation().links;
-  spec->environment.insert({{"LC_ALL", "C"},
-                            {"PATH", links + ":" + agent_search_path},
-                            {"HA_SBIN_DIR", links},
-                            {"HA_LOGFACILITY", "none"},
-                            {"HA_RSCTMP", state_directory},
-                            {"OCF_RESKEY_CRM_meta_timeout", std::to_string(to_ms(run.timeout))}});
+  if (const auto program = ocf_program(run.agent); !program) return pass(program.error());
   auto parameters = run.parameters;
   // Unless nginx has a status page, its agent derives a URL without a path. It rejects that URL before it tests the
   // configuration. Only a monitor of depth 10 uses the URL.
@@ -279,17 +298,16 @@ Result<RunResult> run(const Run& run) {
   const auto decrypted = secrets::substitute_from_files(io::find_root(run.root), run.resource, parameters);
   if (!decrypted.status && run.action != "stop") return pass(decrypted.status.error());
   if (run.reads_environment) parameters.merge(parameters_from_environment());
-  for (const auto& [name, value] : parameters)
-    spec->environment[name == "OCF_CHECK_LEVEL" ? name : "OCF_RESKEY_" + name] = value;
-  if (run.trace) spec->environment.insert({{"OCF_TRACE_RA", "1"}, {"OCF_TRACE_FILE", "/dev/stderr"}});
-  add_agent_variables(spec->environment, io::find_root(run.root).prefix);
-  spec->timeout = run.timeout;
+  const auto spec = ocf_call(run, std::move(parameters));
+  if (!spec) return pass(spec.error());
+  // The directory does not exist until the cluster has started. If it cannot be created, the agent reports that.
+  std::ignore = io::make_directories(spec->environment.at("HA_RSCTMP"));
   auto result = io::run_and_wait(*spec);
   if (!result.started) return fail(ErrorKind::not_found, msg::general::context(to_string(run.agent), result.error));
   if (result.timed_out) return fail(ErrorKind::timeout, msg::metadata::agent_timed_out(to_string(run.agent)));
   if (result.signal != 0) return fail(msg::metadata::agent_killed(to_string(run.agent), result.signal));
   return RunResult{result.exit_code, secrets::redact(std::move(result.out), decrypted.values),
-                   secrets::redact(std::move(result.err), decrypted.values)};
+                   secrets::redact(without_encoded_reasons(result.err), decrypted.values)};
 }
 
 }  // namespace relevo::metadata

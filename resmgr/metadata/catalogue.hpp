@@ -45,7 +45,7 @@ struct Run {
   Agent agent;
   std::string resource;
   std::string action;                             ///< start, monitor, validate-all and so on
-  std::map<std::string, std::string> parameters;  ///< may include OCF_CHECK_LEVEL
+  std::map<std::string, std::string> parameters;  ///< see scheduler::agent_variables(); also OCF_CHECK_LEVEL
   Duration timeout = std::chrono::seconds(60);
   std::string root{};             ///< the value of --root
   bool trace = false;             ///< make a shell agent print its commands on standard error

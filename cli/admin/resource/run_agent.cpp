@@ -12,6 +12,7 @@
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/model/agent_result.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
+#include "resmgr/scheduler/ordering/agent_meta.hpp"
 
 namespace relevo::cli::resource_admin {
 namespace {
@@ -40,23 +41,21 @@ ActionNames names_of(AgentAction action) {
   return {"monitor", "force-check"};
 }
 
-/// Prepares the agent call with the resource's parameters for the local node.
+/// Prepares the agent call with the variables that the cluster would pass on the local node.
 /// A CIB file has no local node, so the first node is used.
 metadata::Run run_of(const session::Session& session, const std::string& id, const scheduler::ClusterState& cluster,
-                     scheduler::ResourceIndex index) {
+                     scheduler::ResourceIndex index, AgentAction action) {
   const auto& resource = cluster.resources[index];
   metadata::Run run;
   run.agent = {std::string(resource.agent_class), std::string(resource.provider), std::string(resource.type)};
   run.resource = id;
+  if (cluster.nodes.empty() || resource.instances.empty()) return run;
   const auto here = scheduler::find_node(cluster, session.snapshot().local_node).value_or(scheduler::NodeIndex(0));
-  for (const auto& [name, value] : scheduler::meta_attributes(cluster, index)) {
-    auto key = fmt::format("CRM_meta_{}", name);
-    std::replace(key.begin(), key.end(), '-', '_');
-    run.parameters.emplace(key, value);
-  }
-  if (!cluster.nodes.empty() && !resource.instances.empty())
-    for (const auto& [name, value] : scheduler::parameters(cluster, *resource.instances.begin(), here))
-      run.parameters.emplace(name, value);
+  auto instance = scheduler::instance_on(cluster, index, here);
+  for (const auto named : resource.instances)
+    if (cluster.instances[named].name == id) instance = named;
+  run.resource = cluster.instances[instance].history_name;
+  run.parameters = scheduler::agent_variables(cluster, instance, here, names_of(action).for_agent);
   return run;
 }
 
@@ -135,7 +134,7 @@ int run_agent(const AgentRequest& request) {
   }
   if (!at || cluster.resources[*at].kind != scheduler::ResourceKind::primitive)
     return pacemaker::report("crm_resource", {msg::pacemaker_tool::not_a_primitive(id), ErrorKind::unsupported});
-  return execute(request, run_of(*session, id, cluster, *at));
+  return execute(request, run_of(*session, id, cluster, *at, request.action));
 }
 
 }  // namespace relevo::cli::resource_admin

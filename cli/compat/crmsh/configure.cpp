@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "cli/admin/cib/agent_meta.hpp"
 #include "cli/admin/resource/location.hpp"
 #include "cli/compat/crmsh/checks.hpp"
 #include "cli/compat/crmsh/configure_text.hpp"
@@ -114,6 +115,7 @@ Status validate_resource(PendingCib& pending, const Words& words) {
   if (!primitive) return pass(primitive.error());
   auto parameters = secrets::with_encrypted_values(*primitive, parameters_of(pending.document(), *primitive));
   parameters.merge(metadata::parameters_from_environment());
+  parameters.merge(cib_admin::validation_meta(pending.document(), words[0]));
   return metadata::validate_by_agent(edit::agent_of(*primitive), words[0], {parameters.begin(), parameters.end()});
 }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "cli/admin/cib/agent_meta.hpp"
 #include "cli/compat/pcs/emulated_version.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
@@ -46,13 +47,15 @@ void warn_about_unknown_hosts(const cib::Document& document, const edit::Pairs& 
 
 /// Runs the agent's `validate-all` action. pcs 0.12 does so even without --agent-validation, but then only warns.
 void run_agent_validation(const edit::EditContext& context, const Arguments& arguments, const edit::Agent& agent,
-                          const std::string& id, const edit::Pairs& parameters, edit::EditResult& change) {
+                          const std::string& id, edit::Pairs parameters, edit::EditResult& change) {
   const bool is_requested = arguments.has("--agent-validation");
   if (!change.errors.empty() || (!is_requested && !emulates_pcs_0_12())) return;
   if (const auto facts = load_agent_metadata(agent); !facts || !facts->has_action("validate-all")) {
     if (is_requested) change.warnings.push_back(msg::edit::agent_action_missing("validate-all"));
     return;
   }
+  if (const auto after = cib::apply(context.document, {change.operations, "", "", "", {}}))
+    for (const auto& variable : cib_admin::validation_meta(after->document, id)) parameters.emplace_back(variable);
   const auto valid = metadata::validate_by_agent(agent, id, parameters, arguments.root);
   if (valid) return;
   if (is_requested)

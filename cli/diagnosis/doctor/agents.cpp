@@ -115,7 +115,7 @@ UserMessage boot_warning(const ResourceCheck& check) {
 void validate(const io::Root& root, const ResourceCheck& check, const edit::AgentMetadata& agent,
               Clock::time_point deadline, ResourceFacts& facts) {
   const auto result = metadata::run({.agent = {check.standard, check.provider, check.type},
-                                     .resource = check.id,
+                                     .resource = check.instance,
                                      .action = "validate-all",
                                      .parameters = validation_parameters(check),
                                      .timeout = program_timeout(deadline),

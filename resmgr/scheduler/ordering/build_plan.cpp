@@ -11,6 +11,7 @@
 #include "resmgr/scheduler/input/attribute_sets.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
 #include "resmgr/scheduler/input/unfencing.hpp"
+#include "resmgr/scheduler/ordering/agent_meta.hpp"
 #include "resmgr/scheduler/ordering/build_plan.hpp"
 
 namespace relevo::scheduler {
@@ -233,20 +234,6 @@ bool Parameters::varies_by_node(ResourceIndex resource) {
   return it->second;
 }
 
-/// Returns the meta attributes of an operation that its agent receives, apart from those that the action has itself.
-Attributes agent_meta(const ClusterState& cluster, const Resource& resource, const Operation& operation) {
-  constexpr std::array<std::string_view, 6> omitted{"id",      "description", "interval",
-                                                    "timeout", "start-delay", "on_fail"};
-  Attributes meta;
-  for (const auto& [name, value] : operation_settings(cluster, resource, operation)) {
-    if (std::ranges::find(omitted, name) != omitted.end()) continue;
-    // The controller reads this value to decide whether a failure counts, so it must agree with the scheduler.
-    const bool is_ignored = name == "on-fail" && operation.on_fail == OnFail::ignore;
-    std::ranges::replace(meta.emplace_back(name, is_ignored ? "ignore" : value).first, '-', '_');
-  }
-  return meta;
-}
-
 /// Returns the timeout of a probe that is not configured. It uses the timeout of the monitor with the shortest
 /// interval, if that monitor sets one.
 Milliseconds Parameters::probe_timeout(ResourceIndex resource, const Operation& defaults) {
@@ -285,7 +272,7 @@ Parameters::CacheEntry Parameters::look_up(const Action& action, std::optional<O
   const ResourceIndex resource = cluster_.instances[i].resource;
   const Operation effective =
       operation ? cluster_.operations[*operation] : default_operation(cluster_, resource, operation_name(action.task));
-  if (auto meta = agent_meta(cluster_, cluster_.resources[resource], effective); !meta.empty()) {
+  if (auto meta = operation_meta(cluster_, cluster_.resources[resource], effective); !meta.empty()) {
     known.meta = static_cast<std::uint32_t>(plan_.attributes.size());
     plan_.attributes.push_back(std::move(meta));
   }
@@ -364,38 +351,9 @@ void add_names(const ClusterState& cluster, Plan& plan) {
                             std::string(resource.agent_class), std::string(resource.provider),
                             std::string(resource.type),        {},
                             parent_ids(resource.parent),       resource.orphan};
-    const auto put = [&](const char* name, const auto& value) {
-      planned.meta.emplace_back(name, fmt::format("{}", value));
-    };
-    // The history records this with the stop. Otherwise the next plan would start the resource again.
-    if (resource.options.multiple_active == MultipleActive::stop_only && instance.runs_twice())
-      put("multiple_active", "stop_only");
-    if (!resource.options.remote_node.empty()) put("remote_node", resource.options.remote_node);
-    if (instance.remote_node && cluster.nodes[*instance.remote_node].container)
-      put("container", cluster.instances[*cluster.nodes[*instance.remote_node].container].name);
-    else if (!resource.options.container.empty())
-      put("container", resource.options.container);
-    if (resource.part == BundlePart::content)
-      for (const Attribute& each : meta_attributes(cluster, instance.resource))
-        if (each.name == "container-attribute-target") put("container_attribute_target", each.value);
-    if (enclosing_clone(cluster, instance.resource) &&
-        (resource.part == BundlePart::none || resource.part == BundlePart::content)) {
-      const CloneOptions& clone = resource.clone;
-      put("clone", instance.number);
-      put("clone_max", clone.max);
-      put("clone_node_max", clone.node_max);
-      put("globally_unique", clone.unique);
-      if (!notify_cache || notify_cache->first != instance.resource)
-        notify_cache = std::pair(instance.resource, notify_mode(cluster, instance.resource) == NotifyMode::all);
-      put("notify", notify_cache->second);
-      if (clone.promotable) {
-        put("promoted_max", clone.promoted_max);
-        put("promoted_node_max", clone.promoted_node_max);
-        put("master_max", clone.promoted_max);
-        put("master_node_max", clone.promoted_node_max);
-      }
-    }
-    std::sort(planned.meta.begin(), planned.meta.end());
+    if (!notify_cache || notify_cache->first != instance.resource)
+      notify_cache = std::pair(instance.resource, notify_mode(cluster, instance.resource) == NotifyMode::all);
+    planned.meta = instance_meta(cluster, instance, notify_cache->second);
     plan.resources.push_back(std::move(planned));
   }
   for (const Resource& resource : cluster.resources)

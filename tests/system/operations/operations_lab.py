@@ -68,6 +68,12 @@ class OperationsLab(Lab):
         self.script("nodo1", f"""pcs resource create {name} ocf:pacemaker:Dummy --disabled; crm_resource --wait
                                  relevo secret set {name} state; pcs resource enable {name} --wait=60""", path)
 
+    def install_agent(self, name: str, script: str) -> None:
+        """Installs ocf:test:NAME on all hosts, whose /usr is read-only."""
+        for node in self.nodes():
+            self.script(node, f"""mkdir -p /run/ocf/test; cat > /run/ocf/test/{name}; chmod 755 /run/ocf/test/{name}
+                mount -t overlay overlay -o lowerdir=/run/ocf:/usr/lib/ocf/resource.d /usr/lib/ocf/resource.d""", script)
+
     def has_file(self, node: str, path: str) -> bool:
         return self.attempt(node, f"test -e {path}")[0] == 0
 

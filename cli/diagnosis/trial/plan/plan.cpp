@@ -8,6 +8,7 @@
 #include "resmgr/edit/resource_address.hpp"
 #include "resmgr/model/service_units.hpp"
 #include "resmgr/model/storage_agents.hpp"
+#include "resmgr/scheduler/ordering/agent_meta.hpp"
 #include "resmgr/takeover/dependencies.hpp"
 
 namespace relevo::cli::trial {
@@ -25,13 +26,16 @@ Subject subject_of(const ClusterState& cluster, const service::Service& service)
   return subject;
 }
 
-Step step_of(const ClusterState& cluster, ResourceIndex index, const ResourceCheck& check) {
+Step step_of(const ClusterState& cluster, ResourceIndex index, scheduler::NodeIndex node, const ResourceCheck& check) {
   Step step{check.id,         {},
             check.provider,   check.type,
             check.parameters, default_operation(cluster, index, "start").timeout.count()};
   for (const auto operation : cluster.resources[index].operations)
     if (cluster.operations[operation].name == "start") step.timeout_ms = cluster.operations[operation].timeout.count();
-  if (check.standard == "systemd") step.units = model::unit_members(check.type, check.parameter(model::units_variable));
+  if (check.standard == "systemd")
+    step.units = model::unit_members(check.type, check.parameter(model::units_variable));
+  else
+    step.parameters = scheduler::agent_variables(cluster, scheduler::instance_on(cluster, index, node), node, "start");
   return step;
 }
 
@@ -112,7 +116,7 @@ Plan plan_trial(const ClusterState& cluster, scheduler::NodeIndex node, const Su
         ordered.emplace(dependencies.prerequisites(one).size(), one);
   }
   for (const auto& [count, index] : ordered) {
-    const auto& step = plan.order.steps.emplace_back(step_of(cluster, index, *check_of(index)));
+    const auto& step = plan.order.steps.emplace_back(step_of(cluster, index, node, *check_of(index)));
     if (!check_of(index)->is_active) std::ranges::copy(step.units, std::back_inserter(plan.order.stopped_units));
   }
   return plan;

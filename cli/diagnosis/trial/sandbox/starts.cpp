@@ -7,6 +7,7 @@
 
 #include "cli/diagnosis/doctor/service_files.hpp"
 #include "cli/diagnosis/trial/plan/findings.hpp"
+#include "cli/diagnosis/trial/plan/journal_lines.hpp"
 #include "cli/support/file_stamps.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
@@ -59,12 +60,10 @@ UserMessage start_units(const Step& step) {
 }
 
 UserMessage start_agent(const Step& step) {
-  auto parameters = step.parameters;
-  parameters["CRM_meta_timeout"] = std::to_string(step.timeout_ms);
   const auto result = metadata::run({.agent = {"ocf", step.provider, step.type},
                                      .resource = step.resource,
                                      .action = "start",
-                                     .parameters = parameters,
+                                     .parameters = step.parameters,
                                      .timeout = std::chrono::milliseconds(step.timeout_ms),
                                      .reads_environment = false});
   if (!result) return result.error().reason;
@@ -90,18 +89,9 @@ void wait_for_early_exits() {
 }
 
 Strings journal_lines() {
-  constexpr std::size_t max_line = 400;
   (void)io::run_and_wait({find_tool("journalctl").value_or(""), {"--sync"}, {}, 5s});
-  Strings lines;
-  for (auto& line :
-       split(run_tool("journalctl", words("--directory=/run/log/journal --quiet --no-pager --no-hostname --lines=25"))
-                 .value_or(""),
-             '\n')) {
-    std::ranges::replace_if(line, [](unsigned char c) { return c < ' ' || c > '~'; }, '?');
-    if (!line.empty() && lines.size() < 100 && line.find("journal") == std::string::npos)
-      lines.push_back(line.substr(0, max_line));
-  }
-  return lines;
+  const auto options = words("--directory=/run/log/journal --quiet --no-pager --no-hostname --lines=25");
+  return shown_journal_lines(run_tool("journalctl", options).value_or(""));
 }
 
 Outcome failure_of(const Step& step, UserMessage reason) {
