@@ -13,6 +13,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/apply_records.hpp"
 #include "resmgr/cib/edit.hpp"
+#include "resmgr/cib/maintained_properties.hpp"
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/value_removal.hpp"
@@ -111,8 +112,7 @@ EditResult unset_properties(const EditContext& context, const std::vector<std::s
 }
 
 const std::set<std::string>& cluster_maintained_properties() {
-  static const std::set<std::string> names{"cluster-infrastructure", "cluster-name", "dc-version", "have-watchdog",
-                                           "last-lrm-refresh"};
+  static const std::set<std::string> names(cib::maintained_properties.begin(), cib::maintained_properties.end());
   return names;
 }
 

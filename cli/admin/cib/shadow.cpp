@@ -5,6 +5,7 @@
 
 #include <cerrno>
 
+#include "cli/admin/cib/old_configuration.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/pacemaker_exit.hpp"
@@ -83,8 +84,13 @@ int commit_shadow(const Shadow& shadow, bool all) {
   // The version numbers of the shadow CIB have diverged from the cluster's, so replace only the configuration section.
   const auto part = all && !cluster->live() ? document->root() : document->configuration();
   if (all && cluster->live()) print_warning(msg::tool_option::status_not_committed());
-  const auto done =
-      cluster->apply({{cib::Verb::replace, part.name(), xml::print(part, xml::Style::compact)}}, "crm_shadow");
+  const auto operations = [&] {
+    return std::vector<cib::Operation>{{cib::Verb::replace, part.name(), xml::print(part, xml::Style::compact)}};
+  };
+  const auto done = cluster->live()
+                        ? commit_old_configuration(*cluster, {.operations = operations, .input = document->root()},
+                                                   {.wait = {}, .client = "crm_shadow"})
+                        : cluster->apply(operations(), "crm_shadow");
   return done ? pacemaker::exit_ok : pacemaker::report("crm_shadow", done.error());
 }
 

@@ -222,8 +222,11 @@ int undo(const Arguments& args) {
   say("Change to revert, made by {} at {}:", author_of(last), format_local_time(last.at));
   for (const auto& sentence : last.description) say("  {}", on_one_line(sentence));
   for (const auto& object : undo->deletes) say("Warning: this deletes {}.", object);
+  for (const auto& warning : undo->warnings) say("Warning: {}.", warning);
   if (undo->changes_nothing)
-    say("That command did not change the configuration. The next undo reverts the change before it.");
+    say("{} The next undo reverts the change before it.", undo->warnings.empty()
+                                                              ? "That command did not change the configuration."
+                                                              : "This undo does not change the configuration.");
   if (const auto shown = print_consequences(session->document(), applied->document, session->conditions()); !shown)
     return print_error(shown.error());
   if (args.has("plan") ||
@@ -257,16 +260,16 @@ Command history_command() {
 }
 
 Command undo_command() {
-  return Command(
-      "undo", "Revert the last configuration change", undo,
-      Usage("[--plan] [--force]", 0, 0,
-            "Revert the last configuration change. Run the command again to revert the change before that.\n\n"
-            "Examples:\n"
-            "  relevo undo --plan\n"
-            "  relevo undo --yes",
-            {{"--plan", "Preview the change without applying it"},
-             {"-y, --yes, --force", "Do not ask for confirmation"},
-             root_option}));
+  return Command("undo", "Revert the last configuration change", undo,
+                 Usage("[--plan] [--force]", 0, 0,
+                       "Revert the last configuration change. Run the command again to revert the change before that.\n"
+                       "The nodes of the cluster, and the values that agents write, stay as they are.\n\n"
+                       "Examples:\n"
+                       "  relevo undo --plan\n"
+                       "  relevo undo --yes",
+                       {{"--plan", "Preview the change without applying it"},
+                        {"-y, --yes, --force", "Do not ask for confirmation"},
+                        root_option}));
 }
 
 }  // namespace relevo::cli::history

@@ -6,6 +6,7 @@
 
 #include <optional>
 
+#include "cli/admin/cib/old_configuration.hpp"
 #include "cli/compat/crmsh/language/load.hpp"
 #include "cli/compat/crmsh/language/resource_state.hpp"
 #include "cli/compat/crmsh/language/show.hpp"
@@ -65,6 +66,22 @@ Result<std::vector<Statement>> statements_in(const std::string& text, bool is_xm
   return std::vector<Statement>{{"xml", text}};
 }
 
+/// Removes the effect of a loaded file on the nodes of the cluster and on what agents have written.
+void keep_present_state(const PendingCib& pending, const edit::Draft& draft, edit::EditResult& result) {
+  if (!cib_admin::reaches_cluster(pending.session())) return;
+  for (auto& warning : manifest::keep_present_state(pending.document(), draft.document(), manifest::Origin::file))
+    result.warnings.push_back(std::move(warning));
+}
+
+/// Returns whether the text edits state on purpose: it comes from the editor, or it only sets node attributes.
+bool is_explicit_edit(const PendingCib& pending, const std::vector<Statement>& statements, LoadMethod method,
+                      const edit::Draft& draft) {
+  const auto is_node = [](const Statement& statement) { return !statement.empty() && statement.front() == "node"; };
+  const auto nodes = draft.document().section("nodes");
+  return method == LoadMethod::edit ||
+         (std::ranges::all_of(statements, is_node) && manifest::is_edit_of(pending.document(), nodes));
+}
+
 /// Loads text. The objects in `scope` are deleted unless the text defines them.
 Status load_text(PendingCib& pending, const std::string& text, bool is_xml, LoadMethod method, const Elements& scope) {
   const auto statements = statements_in(text, is_xml);
@@ -80,6 +97,7 @@ Status load_text(PendingCib& pending, const std::string& text, bool is_xml, Load
   }
   return pending.change([&](edit::Draft& draft, edit::EditResult& result) {
     auto done = load_statements(draft, *statements, request, result);
+    if (done && !is_explicit_edit(pending, *statements, method, draft)) keep_present_state(pending, draft, result);
     return done && method == LoadMethod::edit ? cib::validate(draft.document()) : done;
   });
 }
@@ -102,13 +120,14 @@ Status rewrite_objects(PendingCib& pending, const Words& words, const std::optio
 Status replace_by_cib(PendingCib& pending, const std::string& text) {
   const auto document = cib::Document::parse(text);
   if (!document) return pass(document.error());
-  return pending.change([&](edit::Draft& draft, edit::EditResult&) {
+  return pending.change([&](edit::Draft& draft, edit::EditResult& result) {
     const auto old = draft.document().configuration();
     auto loaded = old.parent().insert_copy_after(document->configuration(), old);
     auto nodes = loaded.child("nodes") ? loaded.child("nodes") : loaded.append_child("nodes");
     if (!nodes.first_child())
       for (const auto node : children_of(old.child("nodes"))) nodes.append_copy(node);
     erase_element(old);
+    if (!manifest::is_edit_of(pending.document(), document->root())) keep_present_state(pending, draft, result);
     return Status();
   });
 }

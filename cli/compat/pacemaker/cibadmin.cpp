@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "cli/admin/cib/old_configuration.hpp"
 #include "cli/compat/pacemaker/cibadmin_edit.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/pacemaker/timeout_option.hpp"
@@ -30,6 +31,7 @@
 #include "resmgr/cib/offline/schema_version.hpp"
 #include "resmgr/cib/offline/upgrade.hpp"
 #include "resmgr/cib/patch.hpp"
+#include "resmgr/cib/sections.hpp"
 #include "resmgr/model/digest.hpp"
 
 namespace relevo::cli::pacemaker {
@@ -186,6 +188,15 @@ int query(const Arguments& arguments) {
   return write_query(*stored, arguments);
 }
 
+/// Returns whether the input can be an old configuration. A single element, and a merge of XML that is not an export,
+/// are explicit edits.
+bool may_be_old_configuration(const XmlChange& change) {
+  const std::string_view name = change.input.name();
+  if (change.verb == cib::Verb::remove || change.target == "status") return false;
+  if (change.verb != cib::Verb::replace) return !change.input.attribute("cib-last-written").empty();
+  return name == "cib" || name == "configuration" || cib::is_configuration_section(name);
+}
+
 /// Implements the commands that create, change or delete elements. `command` is the name of the option.
 int change_elements(const Arguments& arguments, cib::Verb verb, const std::string& command) {
   const auto call = "cib_" + command;
@@ -204,7 +215,12 @@ int change_elements(const Arguments& arguments, cib::Verb verb, const std::strin
                          .allow_create = arguments.has("allow-create"),
                          .all_matches = arguments.has("delete-all") && arguments.has("xpath"),
                          .score = arguments.has("score")};
-  const auto done = session->update("cibadmin", [&] { return xml_edit(session->document(), change); });
+  const auto build = [&] { return xml_edit(session->document(), change); };
+  const auto operations = [&] { return build().map([](cib::Edit edit) { return std::move(edit.operations); }); };
+  const auto done = may_be_old_configuration(change)
+                        ? cib_admin::commit_old_configuration(*session, {.operations = operations, .input = change.input},
+                                                              {.wait = {}, .client = "cibadmin"})
+                        : session->update("cibadmin", build);
   if (done) return exit_ok;
   const int code = call_failed(call.c_str(), done.error());
   // An unknown section cannot contain the element to replace.

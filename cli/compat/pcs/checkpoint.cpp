@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/admin/cib/old_configuration.hpp"
 #include "cli/compat/pcs/cluster_cib.hpp"
 #include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/config.hpp"
@@ -14,6 +15,7 @@
 #include "common/message/codes/pcs.hpp"
 #include "resmgr/events/log/event_log.hpp"
 #include "resmgr/events/log/inverse_patch.hpp"
+#include "resmgr/events/log/undo.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
 
 namespace relevo::cli::pcs {
@@ -36,21 +38,19 @@ Result<cib::Document> configuration_at(const cib::Document& live, const std::vec
   const auto changes = events::changes_in_effect(history);
   auto document = live.clone();
   if (number == "live") return document;
-  const auto is_checkpoint = [&](const auto& change) { return number_of(change) == number; };
-  if (std::none_of(changes.begin(), changes.end(), is_checkpoint))
-    return fail(ErrorKind::not_found, msg::pcs::checkpoint_missing(number));
+  const auto checkpoint =
+      std::find_if(changes.rbegin(), changes.rend(), [&](const auto& change) { return number_of(change) == number; });
+  if (checkpoint == changes.rend()) return fail(ErrorKind::not_found, msg::pcs::checkpoint_missing(number));
   // The undo patches start from the newest recorded configuration, so the history must include the current one.
   const auto current = events::fingerprint(live);
   if (std::none_of(history.begin(), history.end(),
                    [&](const auto& entry) { return entry.fingerprint_after == current; }))
     return fail(ErrorKind::try_again, msg::pcs::history_not_current());
-  for (auto change = changes.rbegin(); !is_checkpoint(*change); ++change) {
+  for (const auto* change : events::changes_since(history, checkpoint->version)) {
     // An entry that covers several changes, made while this node was offline, has no undo patch.
-    if (change->undo.empty())
+    if (change->undo.empty() && !change->client.empty())
       return fail(ErrorKind::unsupported, msg::pcs::checkpoint_not_revertible(number_of(*change), change->origin));
-    auto earlier = events::reverted(document, *change);
-    if (!earlier) return pass(earlier.error());
-    document = std::move(*earlier);
+    if (auto done = events::rewind(document, *change); !done) return pass(done.error());
   }
   return document;
 }
@@ -97,8 +97,8 @@ Status checkpoint_command(const Arguments& arguments) {
     if (differences.empty()) fmt::print("No differences\n");
     return {};
   }
-  auto operations = patch_between(session->document(), *first, session->document());
-  return operations ? session->commit(std::move(*operations), arguments) : pass(operations.error());
+  const auto operations = [&] { return patch_between(session->document(), *first, session->document()); };
+  return cib_admin::commit_old_configuration(*session, {operations, manifest::Origin::backup}, arguments);
 }
 
 }  // namespace

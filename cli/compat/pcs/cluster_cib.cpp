@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/admin/cib/old_configuration.hpp"
 #include "cli/admin/cib/run_edit.hpp"
 #include "cli/admin/cluster/membership_config.hpp"
 #include "cli/admin/cluster/reload.hpp"
@@ -84,6 +85,43 @@ cib::Operation replacement(const std::string& scope, std::string text) {
   return {cib::Verb::replace, scope.empty() ? "cib" : scope, std::move(text)};
 }
 
+/// Applies the difference between the file `original` and `text`.
+Status push_difference(Session& session, const Arguments& arguments, const std::string& original,
+                       const std::string& text) {
+  const auto before_text = io::read_file(original);
+  if (!before_text) return pass(before_text.error());
+  const auto before = cib::Document::parse(*before_text), after = cib::Document::parse(text);
+  if (!before) return in_context(before.error(), original);
+  if (!after) return in_context(after.error(), arguments.words.front());
+  const auto operations = [&] { return patch_between(*before, *after, session.document()); };
+  auto patch = operations();
+  if (!patch) return pass(patch.error());
+  if (patch->empty()) {
+    fmt::print(stderr, "{}\n", msg::pcs::nothing_to_push());
+    return arguments.wait && session.live() ? session.client().wait_idle(*arguments.wait) : Status{};
+  }
+  // Between two exports of different times, the difference includes what agents have written and nodes that joined.
+  const bool is_edit =
+      !after->root().attribute("cib-last-written") || manifest::has_same_last_change(before->root(), after->root());
+  auto ok = is_edit ? session.commit(std::move(*patch), arguments)
+                    : cib_admin::commit_old_configuration(session, {operations}, arguments);
+  if (!ok && ok.error().kind != ErrorKind::timeout)
+    return in_context(ok.error(), msg::pcs::cib_differs_from_original());
+  if (ok && !arguments.plan) fmt::print(stderr, "{}\n", msg::pcs::cib_updated());
+  return ok;
+}
+
+/// Commits the text that the user has edited. Agents may have written to the CIB while the editor was open.
+Status commit_edited(Session& session, const Arguments& arguments, const cib::Operation& operation) {
+  const auto base = session.document().clone();
+  if (session.live())
+    if (auto read = session.refresh(); !read) return read;
+  if (xml::equal(base.configuration(), session.document().configuration()))
+    return session.commit({operation}, arguments);
+  const auto operations = [&] { return std::vector{operation}; };
+  return cib_admin::commit_old_configuration(session, {operations, manifest::Origin::change, {}, &base}, arguments);
+}
+
 /// Runs `cluster cib-push`. With diff-against=, only the difference between the two files is applied.
 Status push_cib(Arguments arguments) {
   auto scope = take_scope(arguments);
@@ -99,24 +137,8 @@ Status push_cib(Arguments arguments) {
   if (!text) return pass(text.error());
   auto session = Session::open(arguments);
   if (!session) return pass(session.error());
-  std::vector<cib::Operation> operations{replacement(*scope, *text)};
-  if (!original.empty()) {
-    auto before_text = io::read_file(original);
-    if (!before_text) return pass(before_text.error());
-    auto before = cib::Document::parse(*before_text), after = cib::Document::parse(*text);
-    if (!before) return in_context(before.error(), original);
-    if (!after) return in_context(after.error(), arguments.words.front());
-    auto patch = patch_between(*before, *after, session->document());
-    if (!patch) return pass(patch.error());
-    if (patch->empty()) {
-      fmt::print(stderr, "{}\n", msg::pcs::nothing_to_push());
-      return arguments.wait && session->live() ? session->client().wait_idle(*arguments.wait) : Status{};
-    }
-    operations = std::move(*patch);
-  }
-  auto ok = session->commit(std::move(operations), arguments);
-  if (!ok && !original.empty() && ok.error().kind != ErrorKind::timeout)
-    return in_context(ok.error(), msg::pcs::cib_differs_from_original());
+  if (!original.empty()) return push_difference(*session, arguments, original, *text);
+  auto ok = cib_admin::commit_file(*session, replacement(*scope, *text), arguments);
   if (ok && !arguments.plan) fmt::print(stderr, "{}\n", msg::pcs::cib_updated());
   return ok;
 }
@@ -152,7 +174,7 @@ Status edit_cib(Arguments arguments) {
   if (after && *after == before) {
     fmt::print(stderr, "{}\n", msg::pcs::cib_unchanged());
   } else if (after) {
-    ok = session->commit({replacement(*scope, *after)}, arguments);
+    ok = commit_edited(*session, arguments, replacement(*scope, *after));
     if (!ok)
       return fail(ok.error().kind, msg::pcs::edit_not_applied(ok.error().reason, path,
                                                               scope->empty() ? path : path + " scope=" + *scope));

@@ -7,7 +7,9 @@
 
 #include <fmt/format.h>
 
+#include "cli/admin/cib/old_configuration.hpp"
 #include "cli/compat/pcs/manual.hpp"
+#include "cli/session/secrets.hpp"
 #include "cli/session/stored_secrets.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/private_temp_dir.hpp"
@@ -105,7 +107,10 @@ Status restore_in_cluster(Session& session, const Arguments& arguments, const st
   if (!keys) return pass(keys.error());
   if (!keys->empty() && !arguments.plan)
     if (auto shared = session::share_secret_keys(session, *keys); !shared) return shared;
-  auto done = session.commit({{cib::Verb::replace, "configuration", xml::print(document->configuration())}}, arguments);
+  const auto operations = [&] {
+    return std::vector<cib::Operation>{{cib::Verb::replace, "configuration", xml::print(document->configuration())}};
+  };
+  auto done = cib_admin::commit_old_configuration(session, {operations, manifest::Origin::backup}, arguments);
   if (!done || arguments.plan) return done;
   fmt::print(stderr, "{}\n", msg::pcs::cib_restored());
   const auto current = io::read_file(io::find_root(arguments.root).cluster_conf());
@@ -122,6 +127,18 @@ Status forget_witness_state(const io::Root& root) {
   return io::file_exists(root.state_dir()) ? io::make_durable(root.state_dir()) : Status();
 }
 
+/// Returns the text of the backup's CIB with the state of the CIB on this node's disk, which may be missing.
+std::string with_stored_state(const io::Root& root, const std::string& text) {
+  const auto saved = cib::Document::parse(text);
+  // The resource manager reports a damaged CIB when it starts.
+  if (!saved) return text;
+  const auto restored = saved->clone();
+  for (const auto& warning :
+       manifest::keep_present_state(session::read_stored_cib(root), restored, manifest::Origin::whole_cluster))
+    print_warning(warning);
+  return xml::equal(saved->configuration(), restored.configuration()) ? text : restored.disk_text();
+}
+
 /// Writes the files of the backup to this node. With --plan, only lists them.
 Status restore_files(const Arguments& arguments, const std::string& dir) {
   const auto root = io::find_root(arguments.root);
@@ -134,8 +151,9 @@ Status restore_files(const Arguments& arguments, const std::string& dir) {
       if (auto ok = forget_witness_state(root); !ok) return ok;
     // This node's own verdicts are newer, and may distrust a device that the backup still trusts.
     if (path == fence_devices_file() && io::file_exists(root.prefix + path)) continue;
-    const auto content = io::read_file(dir + path);
+    auto content = io::read_file(dir + path);
     if (!content) return pass(content.error());
+    if (path == io::Root{""}.cib_file()) content = with_stored_state(root, *content);
     if (arguments.plan)
       fmt::print("Would restore {}{}\n", root.prefix, path);
     else if (auto ok = write_with_parents(root.prefix + path, *content, mode); !ok)

@@ -301,8 +301,9 @@ void ChangeHandler::build_events(std::shared_ptr<const std::string> journal, con
     const auto work = [journal, range, load_metadata = agents_, snapshot, root = services_.root] {
       const auto parsed = snapshot.and_then(parse_snapshot);
       const auto history = events::decode(*journal);
-      return events_of(history, range, detection_time(root),
-                       session::secrets_in(load_metadata, parsed ? &parsed->document : nullptr, history));
+      const auto* document = parsed ? &parsed->document : nullptr;
+      return events_of(history, range, detection_time(root), session::secrets_in(load_metadata, document, history),
+                       document);
     };
     offload<json>(work, [done](const json& events) { done(events); });
   };

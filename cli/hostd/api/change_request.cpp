@@ -168,6 +168,7 @@ Status plan_undo_change(const cib::Document& document, const PlanningContext& co
   planned.operations = std::move(undo->operations);
   planned.reverts = undo->change.version;
   planned.deletes = std::move(undo->deletes);
+  planned.warnings = std::move(undo->warnings);
   const auto is_secret = session::secrets_in(context.load_metadata, &document, context.history);
   planned.reverted = events::without_secrets(std::move(undo->change), is_secret).description;
   return {};

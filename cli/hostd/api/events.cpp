@@ -12,6 +12,7 @@
 #include "cli/hostd/api/said.hpp"
 #include "common/message/codes/api.hpp"
 #include "common/message/codes/event.hpp"
+#include "resmgr/events/log/undo.hpp"
 
 namespace relevo::cli::hostd::api {
 namespace {
@@ -40,8 +41,9 @@ nlohmann::json event_json(const Entry& entry, const std::vector<UserMessage>& de
 
 /// Returns the index of the change that an undo would revert, or `history.size()` if there is none. For a change in
 /// several steps, returns the last step.
-std::size_t undoable_in(const std::vector<Entry>& history) {
-  const auto in_effect = events::changes_in_effect(history);
+std::size_t undoable_in(const std::vector<Entry>& history, const cib::Document* document) {
+  const auto in_effect =
+      document != nullptr ? events::undoable_changes(*document, history) : events::changes_in_effect(history);
   if (in_effect.empty() || in_effect.back().undo.empty()) return history.size();
   const auto& last = in_effect.back();
   auto at =
@@ -71,8 +73,8 @@ nlohmann::json move_event_json(const std::vector<Entry>& history, const Move& mo
 }  // namespace
 
 nlohmann::json events_of(const std::vector<Entry>& history, const EventRange& range, Duration detection_delay,
-                         const model::IsSecret& is_secret) {
-  const auto undoable = undoable_in(history);
+                         const model::IsSecret& is_secret, const cib::Document* document) {
+  const auto undoable = undoable_in(history, document);
   std::map<std::size_t, const Move*> moved;
   std::set<std::size_t> merged_stops;  // the stops that are shown as part of a move
   const auto moves = moves_in(history, detection_delay);

@@ -17,9 +17,11 @@ struct EventRange {
   std::size_t limit = 100;  ///< can be exceeded, because the events of one second are never split
 };
 /// Returns the events, newest first, with secrets hidden. The stop and the start of a move become one event, with the
-/// cause and the responsible user. For `detection_delay`, see moves_in().
+/// cause and the responsible user. For `detection_delay`, see moves_in(). `document` is the current CIB, which
+/// tells the changes of agents from the change that an undo would revert.
 [[nodiscard]] nlohmann::json events_of(const std::vector<events::Entry>& history, const EventRange& range,
-                                       Duration detection_delay = {}, const model::IsSecret& is_secret = {});
+                                       Duration detection_delay = {}, const model::IsSecret& is_secret = {},
+                                       const cib::Document* document = nullptr);
 
 /// Returns when a node last joined, left, or changed its standby or maintenance state, or 0 if that is unknown.
 ///

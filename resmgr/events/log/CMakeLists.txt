@@ -1,1 +1,2 @@
-relevo_library(resmgr_events_log PURE DEPS relevo_resmgr_cib relevo_common_xml relevo_common_base nlohmann_json::nlohmann_json)
+relevo_library(resmgr_events_log PURE DEPS relevo_resmgr_cib relevo_resmgr_manifest_state
+  relevo_common_xml relevo_common_base nlohmann_json::nlohmann_json)

@@ -40,4 +40,19 @@ Result<cib::Document> reverted(const cib::Document& document, const Entry& chang
   return copy;
 }
 
+Status rewind(const cib::Document& document, const Entry& change) {
+  for (const auto& text : change.undo) {
+    pugi::xml_document patch;
+    if (!patch.load_string(text.c_str())) return fail(ErrorKind::invalid, msg::history::undo_patch_invalid());
+    if (const auto whole = patch.child("configuration")) {
+      const auto replaced = document.configuration();
+      document.root().insert_copy_before(whole, replaced);
+      document.root().remove_child(replaced);
+    } else if (auto done = cib::apply_patch(document.root(), patch.first_child()); !done) {
+      return done;
+    }
+  }
+  return {};
+}
+
 }  // namespace relevo::events

@@ -12,5 +12,7 @@ namespace relevo::events {
 Result<std::vector<cib::Operation>> inverse_operations(const cib::Document& document, const Entry& change);
 /// Returns the document after those operations.
 Result<cib::Document> reverted(const cib::Document& document, const Entry& change);
+/// Reverts `change` in `document` itself, and does not validate the result. After an error, discard the document.
+Status rewind(const cib::Document& document, const Entry& change);
 
 }  // namespace relevo::events

@@ -9,11 +9,14 @@
 #include "common/message/codes/change.hpp"
 #include "common/message/codes/history.hpp"
 #include "common/message/codes/service_update.hpp"
+#include "common/xml/tree.hpp"
 #include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/patch.hpp"
 #include "resmgr/cib/resource_view.hpp"
+#include "resmgr/events/log/agent_changes.hpp"
 #include "resmgr/events/log/inverse_patch.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
+#include "resmgr/manifest/state/present_state.hpp"
 #include "resmgr/model/service_attribute.hpp"
 
 namespace relevo::events {
@@ -71,9 +74,10 @@ std::string version_before(const Entry& entry) {
 /// The changes that are in effect, oldest first. A command pushes one change, and only an undo pops one.
 class ChangeStack {
  public:
-  ChangeStack(const std::vector<Entry>& entries, std::string_view configuration) {
-    const auto changes = changes_leading_to(configuration, entries);
-    for (auto change = changes.rbegin(); change != changes.rend(); ++change) add(**change);
+  /// The changes in `skipped` are left out, like those that have no author.
+  ChangeStack(const std::vector<Entry>& entries, std::string_view configuration, const AgentChanges* skipped = nullptr)
+      : all_(changes_leading_to(configuration, entries)) {
+    for (auto change = all_.rbegin(); change != all_.rend(); ++change) add(**change, skipped);
   }
 
   [[nodiscard]] const std::vector<Entry>& changes() const { return changes_; }
@@ -81,13 +85,20 @@ class ChangeStack {
   [[nodiscard]] const std::string& version() const { return version_; }
   /// Returns whether the history lacks a change that came after the top of the stack.
   [[nodiscard]] bool has_gap_above_top() const { return changes_.size() <= size_at_gap_; }
+  /// Returns the entries after the last step of the change with this version, newest first.
+  [[nodiscard]] std::vector<const Entry*> entries_since(std::string_view version) const {
+    const auto last_step = last_steps_.find(version);
+    if (last_step == last_steps_.end()) return {};
+    return {all_.begin(), std::ranges::find(all_, last_step->second)};
+  }
 
  private:
-  void add(const Entry& entry) {
+  void add(const Entry& entry, const AgentChanges* skipped) {
     const bool is_by_cluster = entry.user.empty() && entry.client.empty();
     if (version_before(entry) != version_) size_at_gap_ = changes_.size();
     version_ = entry.version;
     if (is_by_cluster || pop_reverted(entry)) return;
+    if (skipped != nullptr && !is_next_step(entry) && skipped->contains(entry)) return;
     if (is_next_step(entry)) {
       merge_into_top(entry);
     } else if (entry.digest_after.empty() || entry.digest_before != entry.digest_after) {
@@ -96,6 +107,7 @@ class ChangeStack {
       return;  // only the version has changed
     }
     last_step_ = entry.version;
+    last_steps_[changes_.back().version] = &entry;
   }
 
   /// Only an undo removes a change from the stack. A command that happens to restore an earlier configuration, such
@@ -127,14 +139,16 @@ class ChangeStack {
     // Changes to an object that the same command then deleted are omitted from the description.
     std::erase_if(top.description, [&](const UserMessage& item) { return is_setting_deleted_by(item, step); });
     top.description.insert(top.description.end(), step.description.begin(), step.description.end());
-    // If the cluster added a node between the steps, the result of an undo has no known digest.
+    // If an agent or the cluster made a change between the steps, the result of an undo has no known digest.
     if (top.digest_after != step.digest_before) top.digest_before.clear();
     top.fingerprint_after = step.fingerprint_after;
     top.digest_after = step.digest_after;
     top.undo.insert(top.undo.begin(), step.undo.begin(), step.undo.end());
   }
 
+  std::vector<const Entry*> all_;  ///< the newest first
   std::vector<Entry> changes_;
+  std::map<std::string, const Entry*, std::less<>> last_steps_;  ///< by the version of the change
   std::string version_;
   std::string last_step_;  ///< the version that the last step of the top change made; empty after an undo
   std::size_t size_at_gap_ = 0;
@@ -157,14 +171,65 @@ std::string service_losing_file_system(const cib::Document& before, const cib::D
   return {};
 }
 
+/// Returns the current configuration with the nodes and the state that `change` has left. Its undo patch refers to
+/// those: it addresses a node by an ID that another node may have now, and a value that an agent may have deleted.
+cib::Document with_state_after(const Entry& change, const std::vector<const Entry*>& later,
+                               const cib::Document& document) {
+  auto result = document.clone();
+  if (later.empty()) return result;
+  const auto after = document.clone();
+  for (const auto* entry : later)
+    if (!rewind(after, *entry)) return result;
+  // The history can lack an entry, or have one without an undo patch.
+  if (fingerprint(after) == change.fingerprint_after)
+    manifest::keep_present_state(after, result, manifest::Origin::change);
+  return result;
+}
+
+/// Returns the operations that install the configuration of `wanted`.
+std::vector<cib::Operation> replacement_by(const cib::Document& wanted, const cib::Document& document) {
+  std::vector operations{manifest::replace_configuration(wanted)};
+  if (const auto schema = xml::attribute(wanted.root(), "validate-with");
+      schema && schema != xml::attribute(document.root(), "validate-with"))
+    operations.push_back({cib::Verb::modify, "cib", fmt::format(R"(<cib validate-with="{}"/>)", xml::escape(*schema))});
+  return operations;
+}
+
+/// Returns the operations that revert `undo.change` and keep the present state, and adds the warnings to `undo`.
+Result<std::vector<cib::Operation>> revert_operations(const cib::Document& document, const ChangeStack& stack,
+                                                      Undo& undo) {
+  const auto& change = undo.change;
+  const auto base = with_state_after(change, stack.entries_since(change.version), document);
+  const auto restored = reverted(base, change);
+  if (!restored) return pass(restored.error());
+  const auto base_digest = configuration_digest(base), old_digest = configuration_digest(*restored);
+  if (base_digest == change.digest_after && !change.digest_before.empty() && old_digest != change.digest_before)
+    return fail(ErrorKind::unsupported, msg::history::undo_inexact());
+  undo.warnings = manifest::keep_present_state(document, *restored, manifest::Origin::change, &base);
+  // Where the patch alone has the same result, it is much smaller than the whole configuration.
+  if (base_digest == configuration_digest(document) && configuration_digest(*restored) == old_digest)
+    return inverse_operations(document, change);
+  return replacement_by(*restored, document);
+}
+
 }  // namespace
 
 std::vector<Entry> changes_in_effect(const std::vector<Entry>& entries, std::string_view configuration) {
   return ChangeStack(entries, configuration).changes();
 }
 
+std::vector<Entry> undoable_changes(const cib::Document& document, const std::vector<Entry>& history) {
+  const AgentChanges skipped(document, history);
+  return ChangeStack(history, fingerprint(document), &skipped).changes();
+}
+
+std::vector<const Entry*> changes_since(const std::vector<Entry>& history, std::string_view version) {
+  return ChangeStack(history, {}).entries_since(version);
+}
+
 Result<Undo> plan_undo(const cib::Document& document, const std::vector<Entry>& history) {
-  const ChangeStack stack(history, fingerprint(document));
+  const AgentChanges skipped(document, history);
+  const ChangeStack stack(history, fingerprint(document), &skipped);
   if (stack.version().empty()) return fail(ErrorKind::not_found, msg::history::nothing_to_undo());
   if (stack.version() != cib::configuration_version(document.version()))
     return fail(ErrorKind::try_again, msg::history::change_not_recorded_yet());
@@ -175,20 +240,17 @@ Result<Undo> plan_undo(const cib::Document& document, const std::vector<Entry>& 
   if (stack.has_gap_above_top() && current != change.digest_after)
     return fail(ErrorKind::unsupported, msg::history::change_missing());
   if (change.undo.empty()) return fail(ErrorKind::unsupported, msg::history::change_combined(change.origin));
-  auto operations = inverse_operations(document, change);
+  auto operations = revert_operations(document, stack, undo);
   if (!operations) return pass(operations.error());
   // The bump records the undo in the history even if the configuration stays the same.
   undo.operations = {cib::version_guard(document), {cib::Verb::bump, "", ""}};
   undo.operations.insert(undo.operations.end(), operations->begin(), operations->end());
   const auto applied = cib::apply(document, {undo.operations, "", "", "", {}});
   if (!applied) return pass(applied.error());
-  const auto restored = configuration_digest(applied->document);
-  if (current == change.digest_after && !change.digest_before.empty() && restored != change.digest_before)
-    return fail(ErrorKind::unsupported, msg::history::undo_inexact());
   if (const auto name = service_losing_file_system(document, applied->document); !name.empty())
     return fail(ErrorKind::invalid, msg::service_update::undo_unmounts(name));
   undo.deletes = deleted_objects(document, applied->document);
-  undo.changes_nothing = restored == current;
+  undo.changes_nothing = configuration_digest(applied->document) == current;
   return undo;
 }
 

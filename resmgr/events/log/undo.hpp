@@ -17,11 +17,20 @@ struct Undo {
   std::vector<cib::Operation> operations;
   /// The resources, constraints and other named objects that the undo deletes: `db (ocf:heartbeat:pgsql)`.
   std::vector<UserMessage> deletes;
-  /// The command had no lasting effect on the configuration, like `pcs resource restart`.
+  /// The command had no lasting effect, like `pcs resource restart`, or only one that no undo reverts.
   bool changes_nothing = false;
+  std::vector<UserMessage> warnings{};  ///< name the nodes and the state that the undo does not bring back
 };
 
-/// Plans the undo of the last change. It never skips a change: if that one cannot be reverted exactly, it fails.
+/// Returns the changes that successive undos would revert, oldest first. Unlike changes_in_effect(), it omits those of
+/// agents. `document` is the current CIB.
+[[nodiscard]] std::vector<Entry> undoable_changes(const cib::Document& document, const std::vector<Entry>& history);
+/// Returns all entries that came after the last step of a change in effect, newest first. Reverting them in this order
+/// gives the configuration that the change has left.
+[[nodiscard]] std::vector<const Entry*> changes_since(const std::vector<Entry>& history, std::string_view version);
+
+/// Plans the undo of the last change of an administrator. The nodes and what agents have written stay as they are.
+/// It never skips an administrator's change: if that one cannot be reverted exactly, it fails.
 /// Errors: not_found (nothing to undo), try_again (the history does not have the current version yet), unsupported.
 Result<Undo> plan_undo(const cib::Document& document, const std::vector<Entry>& history);
 

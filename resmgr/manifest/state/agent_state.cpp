@@ -15,8 +15,6 @@
 namespace relevo::manifest {
 namespace {
 
-constexpr std::string_view agent_record_id = "relevo-apply-agent-values";
-
 /// A utilization attribute that an agent sets, unless a parameter prevents it.
 struct MeasuredUtilization {
   std::string_view agent, parameter_prefix, name;
@@ -77,7 +75,8 @@ std::optional<bool> boolean_parameter(const pugi::xml_node& resource, std::strin
 std::vector<std::pair<Key, std::string>> configuration_texts(const Objects& objects, const AgentState& state) {
   std::vector<std::pair<Key, std::string>> texts;
   for (const auto& object : state.without_values(objects))
-    if (!is_state_object(object) && object.key != Key{Kind::record, std::string(agent_record_id)})
+    if (!is_state_object(object) && object.key != Key{Kind::record, std::string(agent_record_id)} &&
+        object.key != Key{Kind::record, "relevo-apply-temporary"})
       texts.emplace_back(object.key, canonical_text(object.element));
   return texts;
 }
@@ -146,10 +145,8 @@ bool is_prunable(const Object& object) {
 }
 
 AgentState::AgentState(const Objects& current, const Objects& wanted) {
-  for (const auto* objects : {&wanted, &current})
-    for (const auto& object : *objects)
-      if (object.key.kind == Kind::resource && resources_.insert(object.key.name).second)
-        add_resource(object, *objects);
+  add_resources(wanted);
+  add_resources(current);
   const auto* record = current.find({Kind::record, std::string(agent_record_id)});
   if (record == nullptr) return;
   IdSet listed;
@@ -162,6 +159,16 @@ AgentState::AgentState(const Objects& current, const Objects& wanted) {
                                !location.ends_with(fmt::format(" master-{}", resource));
     if (!is_taken_over) locations_.emplace(location);
   }
+}
+
+void AgentState::add_resources(const Objects& objects) {
+  for (const auto& object : objects)
+    if (object.key.kind == Kind::resource && resources_.insert(object.key.name).second) add_resource(object, objects);
+}
+
+void AgentState::add_recorded_names(const Objects& objects) {
+  if (const auto* record = objects.find({Kind::record, std::string(agent_record_id)}))
+    for (const auto& entry : record->element.children("nvpair")) locations_.emplace(read_agent_entry(entry).second);
 }
 
 void AgentState::add_resource(const Object& resource, const Objects& objects) {
@@ -196,17 +203,17 @@ bool AgentState::is_known_property(std::string_view name) const {
   return name.ends_with("_REPL_INFO") || name == "relevo-migrate-fencing";
 }
 
-bool AgentState::is_state(const Key& owner, const pugi::xml_node& pair) const {
-  const std::string_view name = pair.attribute("name").value();
-  if (owner.kind == Kind::node && has_tag(pair.parent(), {"instance_attributes"}) && is_known_node_attribute(name))
-    return true;
-  if (has_tag(pair.parent(), {"cluster_property_set"}) && is_known_property(name)) return true;
-  return !locations_.empty() && locations_.contains(value_location(owner, pair));
+bool AgentState::is_state(const Key& owner, std::string_view set_type, std::string_view name) const {
+  if (owner.kind == Kind::node && set_type == "instance_attributes" && is_known_node_attribute(name)) return true;
+  if (set_type == "cluster_property_set" && is_known_property(name)) return true;
+  return !locations_.empty() && locations_.contains(value_location(owner, set_type, name));
 }
 
 std::vector<pugi::xml_node> AgentState::values_in(const Object& object) const {
   auto pairs = writable_pairs(object);
-  std::erase_if(pairs, [&](const pugi::xml_node& pair) { return !is_state(object.key, pair); });
+  std::erase_if(pairs, [&](const pugi::xml_node& pair) {
+    return !is_state(object.key, pair.parent().name(), pair.attribute("name").value());
+  });
   return pairs;
 }
 

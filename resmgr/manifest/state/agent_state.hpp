@@ -1,5 +1,5 @@
 // Separates the configuration from the state that resource agents and the cluster store in it, such as promotion
-// scores. A manifest never contains this state, and neither an apply nor a rollback changes it.
+// scores. A manifest never contains this state, and no old configuration replaces it (present_state.hpp).
 //
 // The tools record each name that an agent writes, which covers any agent. The names of Debian's agents are also known
 // in advance, which covers the values that Pacemaker or an earlier release has stored.
@@ -9,6 +9,9 @@
 #include "resmgr/manifest/state/objects.hpp"
 
 namespace relevo::manifest {
+
+/// The ID of the property set that records the names which agents write.
+inline constexpr std::string_view agent_record_id = "relevo-apply-agent-values";
 
 /// Returns the operations which record that the agent of `resource` writes the value `name` of `owner`.
 /// They are empty if that is already recorded, or if the value remains configuration, as a cluster option does.
@@ -33,6 +36,13 @@ class AgentState {
   /// over a recorded name if it sets that name after the resource that wrote it has been removed.
   explicit AgentState(const Objects& current, const Objects& wanted = {});
 
+  /// Also considers the resources of another configuration.
+  void add_resources(const Objects& objects);
+  /// Also considers the names that another configuration has recorded.
+  void add_recorded_names(const Objects& objects);
+
+  /// Returns whether a name is state in a set of this type, such as `utilization`.
+  [[nodiscard]] bool is_state(const Key& owner, std::string_view set_type, std::string_view name) const;
   /// Returns the nvpairs of the object that are state.
   [[nodiscard]] std::vector<pugi::xml_node> values_in(const Object& object) const;
   /// Removes these nvpairs from the object.
@@ -46,7 +56,6 @@ class AgentState {
 
  private:
   void add_resource(const Object& resource, const Objects& objects);
-  [[nodiscard]] bool is_state(const Key& owner, const pugi::xml_node& pair) const;
   [[nodiscard]] bool is_known_node_attribute(std::string_view name) const;
   [[nodiscard]] bool is_known_property(std::string_view name) const;
 

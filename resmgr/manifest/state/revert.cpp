@@ -9,6 +9,7 @@
 #include "resmgr/cib/validate.hpp"
 #include "resmgr/manifest/state/agent_state.hpp"
 #include "resmgr/manifest/state/compare.hpp"
+#include "resmgr/manifest/state/present_state.hpp"
 #include "resmgr/manifest/state/references.hpp"
 
 namespace relevo::manifest {
@@ -97,17 +98,14 @@ Status merge_later_changes(Versions& old, const Objects& applied, const Objects&
   return {};
 }
 
-/// Gives the old versions the current state. A set that the change has created remains if an agent has written to it.
-void keep_current_state(Versions& old, const Objects& applied, const Objects& current, const AgentState& state) {
-  for (const auto& object : applied)
-    if (const auto* now = current.find(object.key); has_tag(object.element, {"cluster_property_set"}) &&
-                                                    old.objects.find(object.key) == nullptr && now != nullptr &&
-                                                    !state.values_in(*now).empty()) {
-      pugi::xml_node(old.objects.add(*now).element).remove_children();
-      old.positions[object.key] = SIZE_MAX;
-    }
-  for (const auto& object : old.objects)
-    if (const auto* now = current.find(object.key)) state.copy_values(*now, object);
+/// The attributes of a node that has been removed since the change need no rollback.
+void forget_removed_nodes(Objects& versions, const Objects& current) {
+  std::set<Key> keys;
+  for (const auto& object : versions)
+    if (object.key.kind == Kind::node && xml::attribute(object.element, "type") != "remote" &&
+        current.find(object.key) == nullptr)
+      keys.insert(object.key);
+  versions.remove(keys);
 }
 
 /// An apply by an earlier release can have created or removed a constraint of DRBD. A rollback must not repeat that.
@@ -160,14 +158,15 @@ Result<cib::Document> revert(const cib::Document& current, std::string_view chan
   if (!parsed) return fail(msg::rollback::record_damaged());
   Versions old((*parsed)->first_child().child("before"));
   Versions applied((*parsed)->first_child().child("after"));
-  forget_state_constraints(old.objects);
-  forget_state_constraints(applied.objects);
   const Objects objects(current);
+  for (auto* versions : {&old.objects, &applied.objects}) {
+    forget_state_constraints(*versions);
+    forget_removed_nodes(*versions, objects);
+  }
   const AgentState state(objects);
   if (auto merged = merge_later_changes(old, state.without_values(applied.objects), state.without_values(objects));
       !merged)
     return pass(merged.error());
-  keep_current_state(old, applied.objects, objects, state);
 
   std::map<std::string_view, std::vector<const Object*>> sections;
   for (const auto& object : objects)
@@ -185,6 +184,7 @@ Result<cib::Document> revert(const cib::Document& current, std::string_view chan
     return fail(msg::rollback::breaks_reference(broken.front().owner.name, broken.front().reference.id));
   auto result = current.clone();
   write_objects(restored, result);
+  keep_present_state(current, result, Origin::change);
   if (auto valid = cib::validate(result); !valid) return pass(valid.error());
   return result;
 }

@@ -117,11 +117,13 @@ std::optional<RollbackStep> revert_step(const cib::Document& document, const Pen
 
 }  // namespace
 
+bool is_rollback_record(const pugi::xml_node& element) {
+  return has_tag(element, {"cluster_property_set"}) &&
+         xml::attribute_or(element, "id").starts_with(rollback_record_prefix);
+}
+
 bool has_rollback(const cib::Document& document) {
-  const auto is_record = [](const auto& set) {
-    return xml::attribute_or(set, "id").starts_with(rollback_record_prefix);
-  };
-  return !document.section("crm_config").find_child(is_record).empty();
+  return !document.section("crm_config").find_child(is_rollback_record).empty();
 }
 
 std::optional<PendingRollback> pending_rollback(const cib::Document& document) {

@@ -32,6 +32,8 @@ struct PendingRollback {
   std::optional<FailureBaseline> baseline{};  ///< the record of an earlier release has none
 };
 
+/// Returns whether the element is the record of a pending rollback.
+[[nodiscard]] bool is_rollback_record(const pugi::xml_node& element);
 /// Returns whether the document has a rollback record, without parsing it.
 [[nodiscard]] bool has_rollback(const cib::Document& document);
 /// Returns the pending rollback. A damaged record has an expired deadline and no changes.
