@@ -13,6 +13,8 @@
 #include "resmgr/events/log/configuration_summary.hpp"
 #include "resmgr/events/log/inverse_patch.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
+#include "resmgr/model/check_secrets.hpp"
+#include "resmgr/model/vip_score.hpp"
 
 namespace relevo::events {
 namespace {
@@ -107,14 +109,22 @@ Entry change_entry(const ConfigurationSummary& from, const ConfigurationSummary&
 
 UserMessage without_secrets(const UserMessage& change, const model::IsSecret& is_private) {
   const auto item = change.code().empty() ? read_legacy_change(change.text()) : change;
-  if (item.is_any_of({msg::change::set, msg::change::changed, msg::change::unset})) {
-    const auto object = item.argument("object"), name = item.argument("name");
-    const auto parameter = legacy_text(name);
-    if (model::is_secret(parameter) || (is_private && is_private(legacy_text(object), parameter)))
-      return item.is(msg::change::unset) ? msg::change::secret_unset(object, name)
-                                         : msg::change::secret_set(object, name);
-  }
-  return item.map_verbatim([](std::string_view text) { return model::without_embedded_secrets(text); });
+  if (!item.is_any_of({msg::change::set, msg::change::changed, msg::change::unset}))
+    return item.map_verbatim([](std::string_view text) { return model::without_embedded_secrets(text); });
+  const auto object = item.argument("object"), name = item.argument("name");
+  const auto owner = legacy_text(object), parameter = legacy_text(name);
+  // Earlier releases named a health check after its text.
+  const auto hide_names = [&](std::string_view text) {
+    return owner == vip_score::vip_check_tracker ? model::replace_check_names(text) : std::string(text);
+  };
+  if (model::is_secret(parameter) || (is_private && is_private(owner, parameter)))
+    return item.is(msg::change::unset) ? msg::change::secret_unset(object, name.map_verbatim(hide_names))
+                                       : msg::change::secret_set(object, name.map_verbatim(hide_names));
+  return item.map_verbatim([&](std::string_view text) {
+    const bool is_value = text != parameter && text != owner;
+    return model::without_embedded_secrets(
+        hide_names(is_value ? model::without_check_secrets(parameter, text) : std::string(text)));
+  });
 }
 
 Entry without_secrets(Entry entry, const model::IsSecret& is_private) {
@@ -127,6 +137,7 @@ Entry without_secrets(Entry entry, const model::IsSecret& is_private) {
     pugi::xml_document patch;
     patch.load_string(text.c_str());
     model::hide_secrets(patch.first_child(), is_private);
+    model::hide_check_secrets(patch.first_child());
     text = xml::print(patch.first_child());
   }
   return entry;
