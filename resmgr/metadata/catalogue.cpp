@@ -20,6 +20,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/executor/environment.hpp"
 #include "resmgr/executor/outcome.hpp"
+#include "resmgr/metadata/agent_files.hpp"
 #include "resmgr/metadata/services.hpp"
 #include "resmgr/metadata/watchdog_agents.hpp"
 #include "resmgr/model/agent_class.hpp"
@@ -39,12 +40,6 @@ using Names = std::set<std::string>;
 constexpr const char* agent_search_path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 constexpr std::chrono::seconds query_timeout(20);
 
-/// Returns the OCF root directories in search order: Relevo's, the system's, and Relevo's for agents that the system
-/// lacks.
-std::vector<std::string> ocf_roots() {
-  return {io::installation().agents, "/usr/lib/ocf", io::installation().agents + "/fallback"};
-}
-
 /// Returns the executable files in a directory, or its accessible subdirectories if `directories` is set. Names that
 /// begin with a dot are skipped, because they are helper files of the agents.
 Names names_in(const std::string& dir, bool directories) {
@@ -62,7 +57,7 @@ std::vector<std::string> to_vector(const Names& names) { return {names.begin(), 
 
 Names ocf_types(const std::string& provider) {
   Names types;
-  for (const auto& dir : ocf_roots()) types.merge(names_in(fmt::format("{}/resource.d/{}", dir, provider), false));
+  for (const auto& dir : ocf_directories()) types.merge(names_in(fmt::format("{}/resource.d/{}", dir, provider), false));
   return types;
 }
 
@@ -90,10 +85,7 @@ Result<std::string> run_for_output(io::ChildSpec spec, const std::string& name) 
 Result<std::string> ocf_program(const Agent& agent) {
   // A name from the CIB has not been parsed yet. It must not select a program outside the agent directories.
   if (const auto valid = parse_agent(to_string(agent)); !valid) return pass(valid.error());
-  for (const auto& dir : ocf_roots())
-    if (auto program = fmt::format("{}/resource.d/{}/{}", dir, agent.provider, agent.type);
-        ::access(program.c_str(), X_OK) == 0)
-      return program;
+  if (auto program = find_ocf_agent(agent.provider, agent.type)) return std::move(*program);
   return fail(ErrorKind::not_found, msg::metadata::agent_missing(to_string(agent)));
 }
 
@@ -219,7 +211,7 @@ std::vector<std::string> standards() {
 
 std::vector<std::string> providers(const std::string& type) {
   Names found;
-  for (const auto& dir : ocf_roots())
+  for (const auto& dir : ocf_directories())
     for (const auto& provider : names_in(dir + "/resource.d", true))
       if (type.empty() || ocf_types(provider).contains(type)) found.insert(provider);
   return to_vector(found);
