@@ -11,6 +11,7 @@
 #include "cli/session/move_simulation.hpp"
 #include "cli/session/resource_location.hpp"
 #include "common/base/text.hpp"
+#include "cli/session/sequence_plan.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/message/codes/resource_edit.hpp"
@@ -111,7 +112,9 @@ Status move_with_temporary_constraint(Session& session, const Arguments& argumen
   if (!edits) return pass(edits.error());
   const session::Move move{id, target.node, target.away, edits->temporary, edits->final, target.promoted};
   if (auto ok = check_forecast(session, arguments, move); !ok) return ok;
-  if (arguments.plan) return session.commit(edits->temporary, arguments);
+  // After a switchover, the agents change their promotion scores, which the forecast of the second step cannot know.
+  if (arguments.plan && target.promoted) return session.commit(edits->temporary, arguments);
+  if (arguments.plan) return session::print_sequence_plan(session, {edits->temporary, edits->final}, arguments.client);
   const auto print_line = [](const UserMessage& line) { resource_admin::print_progress(line.text() + "\n"); };
   const auto before_step = [&](const Step& step) {
     if (step.is_last()) return;
