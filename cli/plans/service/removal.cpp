@@ -149,8 +149,4 @@ edit::EditResult deletion_of(const cib::Document& document, const Service& servi
   return result;
 }
 
-std::vector<cib::Operation> delete_service(const cib::Document& document, const Service& service) {
-  return deletion_of(document, service).operations;
-}
-
 }  // namespace relevo::cli::service

@@ -21,8 +21,6 @@ namespace relevo::cli::service {
 /// Returns the change that deletes those primitives, with their group, clones and constraints. Its warnings name the
 /// administrator's configuration that is deleted with them.
 [[nodiscard]] edit::EditResult deletion_of(const cib::Document& document, const Service& service);
-/// Returns the operations of deletion_of().
-[[nodiscard]] std::vector<cib::Operation> delete_service(const cib::Document& document, const Service& service);
 
 /// Returns the name of another service on the same address, or an empty string.
 [[nodiscard]] std::string other_user_of_address(const cib::Document& document, const Service& service,

@@ -394,6 +394,9 @@ class ServiceWriter {
   }
 
   void write_dependencies() {
+    // A rule can end the stop, and nothing would then raise the score of the colocations.
+    if (clone_ && is_disabled_ && current_.clone_id.empty())
+      result_.warnings.push_back(msg::service_ownership::clone_stopped(wanted_.name));
     for (const auto& id : change_.address_ids) {
       const bool is_new = !is_listed(current_.address_ids, id);
       // With a mandatory order, the start of the clone would restart an address that is already running.

@@ -391,4 +391,32 @@ TEST_CASE("service rules: a setting whose rule is false decides nothing") {
   }
 }
 
+TEST_CASE("service rules: a rule that is true keeps the service stopped, and the update says how to start it") {
+  OwnedCluster cluster;
+  cluster.add_app(false);
+  cluster.append("rsc_defaults",
+                 ruled_set(R"(<rsc_expression id="ruled-e" class="systemd"/>)", "target-role", "Stopped"));
+  cluster.set_everywhere(true);
+  CHECK(cluster.has_said(say::clone_stopped("app")));
+  CHECK((cluster.nodes_of("app").empty() && cluster.nodes_of("vip").size() == 1));
+}
+
+TEST_CASE("service restart: the preview stops and starts the units on every node") {
+  OwnedCluster cluster;
+  if (GENERATE(false, true)) cluster.change({.unit = "other", .vip = own_ip});
+  cluster.add_app(true);
+  const auto conditions = forecast::Conditions::of_file(ownership_time);
+  const auto running = cluster.settled();
+  const auto step = lifecycle({Action::restart, "app"}, {}, Mode::preview)->next(running, conditions, {});
+  const auto effects = forecast::effects_in_sequence(running, step.previewed_commits, conditions).value();
+  Names actions;
+  for (const auto& change : effects.changes)
+    if (change.resource.starts_with("app"))
+      actions.push_back(change.to.empty() ? "stop " + change.from : "start " + change.to);
+  const auto active = cluster.nodes_of("vip").at(0);
+  const std::string standby = active == "n1" ? "n2" : "n1";
+  CHECK(actions == Names{"stop " + standby, "start " + standby, "stop " + active, "start " + active});
+  CHECK(xml::print(effects.outcome.document.section("constraints")) == xml::print(running.section("constraints")));
+}
+
 }  // namespace relevo::cli::service
