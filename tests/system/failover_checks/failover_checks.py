@@ -101,9 +101,16 @@ def secrets(lab: Lab) -> None:
 
     wait_until("the metrics show the failed checks", lambda: "command:-10" in metrics(), 60)
     expect("sesame" not in metrics(), "the metrics have no secret of a check")
+    expect("relevo_check-http" in shell(lab, "nodo1", "cibadmin -Q -o resources"), "the checks are stored in the typed form")
+    # These are the parameters that release 0.4.0 has stored for such a check.
+    shell(lab, "nodo1", "relevo resource update vip-checks --force 'script-false--psesame5=false -psesame5' "
+                        f"check-false--psesame5=user=root 'instance-address-{VIP}=checks=false--psesame5:-10 checks-decide'")
+    wait_until("the tracker runs the stored check", lambda: "false -psesame5 failing" in shell(lab, "nodo1", "relevo vip"), 60)
+    expect("sesame" not in shell(lab, "nodo1", "cibadmin -Q -o status"), "no node attribute has the name of the stored check")
     shell(lab, "nodo1", f"! relevo service add nginx --vip {VIP} --start-timeout 5s --check 'http /missing?key=sesame3'")
     shell(lab, "nodo1", f"relevo service add nginx --vip {VIP} --check 'http /?key=sesame4'; relevo report /var/tmp/report")
-    found = shell(lab, "nodo1", "(tar xOf /var/tmp/report.tar.bz2; relevo history; journalctl -u 'relevo-*') | grep -a sesame", check=False)
+    found = shell(lab, "nodo1", "(tar xOf /var/tmp/report.tar.bz2; relevo history -n 1000; journalctl -u 'relevo-*') | grep -a sesame",
+                  check=False)
     expect(not found, f"the report, the history and the log have no secret of a check: {found}")
 
 
