@@ -2,6 +2,7 @@
 #include "resmgr/daemon/unit_keeper.hpp"
 
 #include <algorithm>
+#include <array>
 #include <set>
 #include <utility>
 
@@ -10,6 +11,7 @@
 #include "common/log/log.hpp"
 #include "common/message/codes/monitoring.hpp"
 #include "common/message/codes/unit_guard.hpp"
+#include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/cib/unit_notices.hpp"
@@ -50,7 +52,10 @@ void UnitKeeper::observe(std::uint64_t change_number, bool has_quorum, const std
 }
 
 void UnitKeeper::read_configuration() {
-  table_->configured = unit_guard::configured_units(controller_.document());
+  table_->configured = unit_guard::configured_units(controller_.document(), io::local_now());
+  has_date_rules_ = std::ranges::any_of(std::array{"resources", "rsc_defaults"}, [&](const char* name) {
+    return !xml::find(controller_.document().section(name), "date_expression").empty();
+  });
   if (auto required = unit_guard::requirements_of(table_->configured); required != required_) {
     required_ = std::move(required);
     next_update_ = {};
@@ -69,6 +74,8 @@ void UnitKeeper::schedule(Duration delay) {
 
 void UnitKeeper::run_round() {
   next_round_.reset();
+  // A date rule can change is-managed without a change of the CIB.
+  if (has_date_rules_) read_configuration();
   if (!watched_.empty()) schedule(unit_round_interval);
   query_units();
   for (const auto& [main, wait] : std::map(table_->upgrades)) trigger_monitor(main, main);

@@ -65,7 +65,7 @@ class UnitKeeper {
   std::map<std::string, cib::Version> examined_at_;  ///< by the unit of an unexpected copy
   std::optional<std::uint64_t> change_number_;
   std::string node_;
-  bool is_synced_ = false, has_quorum_ = false;
+  bool is_synced_ = false, has_quorum_ = false, has_date_rules_ = false;
   bool is_updating_ = false, has_verified_ = false;
   Instant next_update_;
   std::optional<Instant> next_round_;
