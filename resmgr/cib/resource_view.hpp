@@ -1,7 +1,7 @@
-// The read-only view of a configured resource, for all code that describes resources. It resolves the template, the
-// parents and `rsc_defaults`. Rules count as true. Only the scheduler evaluates them, for a node and a time.
+// The read-only view of a configured resource and its template, for code that describes resources.
 //
-// Code that edits or exports the configuration reads the elements as they are written instead.
+// The view evaluates no rule and knows no default. Whether a resource is disabled, managed or promotable, and which
+// parameter its agent receives, comes from scheduler::ClusterState or from resmgr/scheduler/input/evaluated.hpp.
 #pragma once
 
 #include <pugixml.hpp>
@@ -26,22 +26,16 @@ class ResourceView {
   /// Returns whether the resource is a fence device.
   [[nodiscard]] bool is_fence_device() const;
 
-  /// Returns an instance attribute of the resource or its template, or an empty string.
-  [[nodiscard]] std::string parameter(std::string_view name) const { return own_value("instance_attributes", name); }
-  /// Returns a meta attribute of the resource or its template, for the attributes that members do not inherit.
-  [[nodiscard]] std::string own_meta(std::string_view name) const { return own_value("meta_attributes", name); }
-  /// Returns a meta attribute, which can also come from the nearest parent or from `rsc_defaults`.
-  [[nodiscard]] std::string meta(std::string_view name) const;
-  /// Returns whether the resource is a promotable clone.
-  [[nodiscard]] bool is_promotable() const;
-  /// Returns whether the target role is Stopped.
-  [[nodiscard]] bool is_disabled() const;
+  /// Returns an instance attribute of the resource or its template, or an empty string. Every rule counts as true.
+  [[nodiscard]] std::string parameter(std::string_view name) const;
+  /// Returns a meta attribute that the resource or its template has in a set without a rule, or an empty string.
+  /// Use it for marks such as relevo-service, which members do not inherit.
+  [[nodiscard]] std::string own_meta(std::string_view name) const;
 
  private:
   [[nodiscard]] std::string_view agent_part(const char* name) const {
     return xml::attribute_or(template_ ? template_ : element_, name);
   }
-  [[nodiscard]] std::string own_value(const char* set_name, std::string_view name) const;
 
   pugi::xml_node element_, template_;
 };

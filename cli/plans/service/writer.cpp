@@ -340,7 +340,7 @@ class ServiceWriter {
       }
       // A check that replaces another one inherits its operations and meta attributes.
       const auto& id = current_.check_ids[*next++];
-      set_meta(element(id), {{"relevo-vip-check", ""}});
+      set_meta(element(id), {{edit::vip::vip_check_attribute, ""}});
       keep(id, health::check_parameters(check));
     }
   }
