@@ -21,6 +21,7 @@
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
+#include "resmgr/forecast/destinations.hpp"
 #include "resmgr/forecast/effects.hpp"
 #include "resmgr/forecast/votes.hpp"
 #include "resmgr/model/instance_name.hpp"
@@ -464,11 +465,9 @@ class StateBuilder {
 
 std::map<std::string, std::string> planned_moves(const cib::Document& document,
                                                  const forecast::Conditions& conditions) {
-  std::map<std::string, std::string> moves;
-  if (const auto outcome = forecast::predict(document, conditions))
-    for (const auto& change : forecast::changes_of(*outcome))
-      if (!change.to.empty() && change.from != change.to && !change.is_blocked) moves[change.resource] = change.to;
-  return moves;
+  const auto outcome = forecast::predict(document, conditions);
+  if (!outcome) return {};
+  return forecast::destinations(document, conditions.now, forecast::changes_of(*outcome));
 }
 
 json state_of(const StateInputs& inputs) { return StateBuilder(inputs).build(); }
