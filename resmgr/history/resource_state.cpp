@@ -73,13 +73,6 @@ std::optional<ActiveInstance> certainly_active(ResourceEntries resource) {
   return instance;
 }
 
-bool has_inconclusive_result(ResourceEntries resource) {
-  const auto last = resource.last();
-  if (last.task() == "monitor") return has_inconclusive_probe(resource);
-  return last.task() != "stop" && !last.is_pending() &&
-         (last.has_rc(model::ocf_not_running) || last.has_rc(model::ocf_not_installed));
-}
-
 bool may_have_arrived(ResourceEntries resource) {
   // A live migration to this node does not replace the entry of the last operation.
   const auto last = resource.last();

@@ -37,10 +37,6 @@ struct ActiveInstance {
 /// have arrived even if migrate_from has not succeeded.
 [[nodiscard]] bool may_have_arrived(ResourceEntries resource);
 
-/// Returns whether release 0.3.0 takes the last result as proof of a stop, although it is none. That is a probe that
-/// could not tell the state, or "not running" or "not installed" from an operation that changes the state.
-[[nodiscard]] bool has_inconclusive_result(ResourceEntries resource);
-
 /// Returns whether a resource that may be active may also be promoted.
 [[nodiscard]] bool may_be_promoted(ResourceEntries resource);
 

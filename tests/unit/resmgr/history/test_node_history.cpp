@@ -94,7 +94,6 @@ TEST_CASE("No exit code of an operation that changes the state proves a stop") {
   CAPTURE(task, rc);
   const SampleHistory failed(entry_xml("A_last_0", task, 5, rc));
   CHECK(may_be_active(failed.resource()));
-  CHECK(has_inconclusive_result(failed.resource()));
   const SampleHistory without_agent(entry_xml("A_last_0", task, 5, 5, 7));
   CHECK(may_be_active(without_agent.resource()) == (std::string_view(task) != "start"));
 }
