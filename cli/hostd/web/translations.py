@@ -73,6 +73,7 @@ SELECTION = {
     "via": "confirmed not_confirmed meta_*",
     "service": "* !enabled_on_new_node",
     "service_lifecycle": "*",
+    "service_ownership": "*",
     "service_placement": "*",
     "service_update": "* !value_empty",
     "session": "address_owner_* *_address move_*",

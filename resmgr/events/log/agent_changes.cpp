@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/message/codes/change.hpp"
+#include "resmgr/cib/apply_records.hpp"
 #include "resmgr/cib/maintained_properties.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
 
@@ -57,7 +58,7 @@ bool AgentChanges::contains(const Entry& change) const {
     return change.description == std::vector{msg::change::structure_only()} && change.undo.size() == 1 &&
            change.undo.front().starts_with("<diff") && change.undo.front().find(id) != std::string::npos;
   };
-  if (changes_record("relevo-apply-temporary") || (writes_values && changes_record(manifest::agent_record_id)))
+  if (changes_record(cib::temporary_records_id) || (writes_values && changes_record(manifest::agent_record_id)))
     return true;
   return !change.description.empty() && std::ranges::all_of(change.description, [&](const UserMessage& item) {
     return (writes_values && is_agent_value(item)) || (writes_constraints && is_about_drbd_constraint(item));

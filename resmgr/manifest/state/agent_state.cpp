@@ -6,6 +6,7 @@
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/apply_records.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/manifest/state/compare.hpp"
 #include "resmgr/model/cluster_options.hpp"
@@ -76,7 +77,7 @@ std::vector<std::pair<Key, std::string>> configuration_texts(const Objects& obje
   std::vector<std::pair<Key, std::string>> texts;
   for (const auto& object : state.without_values(objects))
     if (!is_state_object(object) && object.key != Key{Kind::record, std::string(agent_record_id)} &&
-        object.key != Key{Kind::record, "relevo-apply-temporary"})
+        object.key != Key{Kind::record, std::string(cib::temporary_records_id)})
       texts.emplace_back(object.key, canonical_text(object.element));
   return texts;
 }
