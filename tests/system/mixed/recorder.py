@@ -1,6 +1,6 @@
 """Takes a cluster of two nodes through common commands and requests, and writes their facts to a file. interfaces.py runs it.
 
-usage: recorder.py FILE
+usage: recorder.py resources|services TREE FILE    TREE has the programs; for `resources`, RELEVO_BIN must name them too
 """
 import json
 import re
@@ -14,6 +14,7 @@ from typing import Any
 import facts
 from labkit import RELEVO, VIP, Lab, main, run, wait_until
 from metrics_client import wait_for_hosts
+from releases import switch_programs, today
 
 ONE, TWO = "nodo1.example.com", "nodo2.example.com"
 
@@ -143,6 +144,69 @@ CHANGES: list[dict[str, Any]] = [
     {"do": "alert_delete", "id": "notify"}, {"do": "undo"}, {"do": "no_such_change"}, {"do": "move"},
 ]
 
+# The scenario `services`
+SECOND_VIP = "172.31.0.101"
+SERVICE_JSON_COMMANDS = """
+relevo service list --json
+relevo vip --json
+relevo status resources --json
+relevo resource config --output-format json
+relevo constraint --output-format json
+"""
+SERVICE_REFUSED = f"""
+relevo service add no-such-unit --vip {VIP}
+relevo service add app --vip {VIP} --tcp none
+relevo service remove missing
+relevo vip check {VIP} 'no-such-kind x'
+relevo vip prefer {VIP} no-such-node
+"""
+# Release 0.4.0 refused these command lines of 0.3.0, or gave them another meaning.
+OLD_COMMAND_LINES = f"""
+relevo doctor --only takeover
+relevo resource create batch ocf:heartbeat:Delay startdelay=0 stopdelay=0 mondelay=0 --wait
+relevo resource create other ocf:heartbeat:Dummy --wait
+relevo constraint location other rule score=-INFINITY defined drain
+relevo resource move batch --strict
+relevo resource disable batch --safe
+relevo history -n 2 -n 3
+relevo vip add {SECOND_VIP} --prefer {ONE} --prefer {TWO}
+relevo vip check {VIP} 'file /run/preferred'
+relevo vip check {VIP} 'process nginx'
+"""
+# The commands and routes that release 0.4.0 has added.
+RUN_FILE = "relevo: 1\nnodes: {nodo1: 172.31.0.11, nodo2: 172.31.0.12}\naddresses: [{address: 172.31.0.102/16}]\n"
+COMMANDS_OF_0_4 = f"""
+relevo service update app --add-check 'process python3' --stop-timeout 40s --plan
+relevo service update app --add-check 'process python3' --stop-timeout 40s
+relevo service move app {TWO} --plan
+relevo service move app {TWO}
+relevo service restart app
+relevo service stop app
+relevo service restart app
+relevo service start app
+relevo service logs app -n 1
+relevo service override app
+relevo service override app --end
+relevo service release
+relevo service update missing --tcp 1
+relevo service move app no-such-node
+relevo drill missing --kind trial
+relevo cluster update --run true --plan
+relevo cluster update --status
+relevo quorum witness status
+relevo quorum witness test
+relevo quorum witness remove
+relevo quorum witness add directory /no/such/directory
+relevo run --config /no/such/file --check
+relevo run --config /etc/run/run.yaml --check
+"""
+REQUESTS_OF_0_4: list[tuple[str, dict[str, Any]]] = [
+    *((f"services/{action}/plan", {"service": "app"}) for action in ("move", "restart", "stop", "start")),
+    ("services/update/plan", {"service": "app", "checks": ["tcp 8000"]}), ("services/update", {"service": "app", "checks": ["tcp 8000"]}),
+    ("services/move", {"service": "app", "node": ONE}), *((f"services/{action}", {"service": "app"}) for action in ("restart", "stop", "start")),
+    ("services/move", {"service": "missing"}), ("services/update", {"service": "app", "tcp": 1}),
+]
+
 
 class Recorder:
     def __init__(self, lab: Lab) -> None:
@@ -169,6 +233,17 @@ class Recorder:
         for source, output in self.outputs(commands, stage):
             assert output.startswith(("{", "[")), f"{source} has printed no JSON: {output}"
             self.add(source, facts.of_json(json.loads(output), has_values=has_values))
+
+    def settled_outputs(self, commands: str) -> None:
+        for line in commands.strip().splitlines():
+            self.outputs(line)
+            self.settle()
+
+    def configuration(self, stage: str) -> None:
+        self.settle()
+        self.json_commands(SERVICE_JSON_COMMANDS, stage)
+        for source, output in self.outputs("relevo export", stage):
+            self.add(source, facts.of_lines(output))
 
     def request(self, token: str, route: str, body: Any = None, has_values: bool = True) -> Any:
         """Records a request to the API of the first node. Returns the JSON body, or None."""
@@ -200,14 +275,12 @@ class Recorder:
         self.add("metrics", facts.of_metrics(scrape))
 
 
-def record() -> None:
+def record_resources() -> set[str]:
     with Lab(nodes=2, vip=f"{VIP}/16") as lab:
         lab.wait_one_owner()
         wait_for_hosts(lab)
         recorder = Recorder(lab)
-        for line in SETUP.strip().splitlines():
-            recorder.outputs(line)
-            recorder.settle()
+        recorder.settled_outputs(SETUP)
         admin, viewer = (lab.sh("nodo1", "relevo", "token", "create", role, "--role", role).strip() for role in ("admin", "viewer"))
         recorder.outputs(REFUSED, "refused: ")
         recorder.settle()
@@ -226,7 +299,58 @@ def record() -> None:
         recorder.json_commands("relevo status --json\nrelevo explain web --json", "degraded: ")
         recorder.outputs("relevo health web\nrelevo cluster stop --force", "degraded: ")
         recorder.outputs("relevo status\nrelevo export\nrelevo health\npcs status\npcs cluster status\ncrm_mon -1\ncibadmin -Q", "stopped: ")
-    Path(sys.argv[1]).write_text(json.dumps(sorted(recorder.facts)), encoding="utf-8")
+    return recorder.facts
+
+
+def record_additions_of_0_4(recorder: Recorder, token: str) -> None:
+    recorder.lab.sh("nodo1", "sh", "-ec", f"umask 077; mkdir /etc/run; echo '{RUN_FILE}' > /etc/run/run.yaml; head -c 256 /dev/urandom > /etc/run/authkey")
+    recorder.settled_outputs(COMMANDS_OF_0_4)
+    recorder.configuration("updated: ")
+    recorder.json_commands("relevo vip list --json", "updated: ")
+    recorder.json_commands("relevo drill app --kind trial --json", has_values=False)
+    for route, body in REQUESTS_OF_0_4:
+        recorder.request(token, route, body)
+        recorder.settle()
+    recorder.request(token, "services/logs/app?lines=1", has_values=False)
+
+
+def record_services(tree: str) -> set[str]:
+    with Lab(nodes=2, bare=True, systemd=True) as lab:
+        recorder = Recorder(lab)
+        for node in lab.nodes():
+            if tree != today():
+                switch_programs(lab, node, tree)
+            lab.sh(node, "sh", "-ec", f"""mkdir -p /var/www/html; echo ok > /var/www/html/index.html
+                echo '# Installed on {node}, number {lab.nodes().index(node)}' >> /etc/nginx/nginx.conf
+                printf '[Service]\\nExecStart=/usr/bin/python3 -m http.server\\n' > /etc/systemd/system/app.service; systemctl daemon-reload""")
+        lab.sh("nodo2", "sh", "-c", lab.sh("nodo1", "sh", "-c", f"relevo vip add {VIP} | grep '^relevo vip join'"))
+        wait_for_hosts(lab)
+        token = lab.sh("nodo1", "relevo", "token", "create", "admin", "--role", "admin").strip()
+        recorder.settled_outputs(f"relevo service add nginx --vip {VIP} --http / --plan\nrelevo service add nginx --vip {VIP} --http /")
+        recorder.outputs(SERVICE_REFUSED, "refused: ")
+        recorder.configuration("")
+        recorder.request(token, "services")
+        recorder.request(token, "services/remove/plan", {"service": "nginx"})
+
+        recorder.settled_outputs(OLD_COMMAND_LINES)
+        recorder.json_commands("relevo vip --json", "with a check: ")
+        recorder.settled_outputs(f"relevo vip check {VIP} none\nrelevo vip remove {SECOND_VIP}\nrelevo resource delete batch\nrelevo resource delete other")
+        recorder.add("without a check", [f"the service has its HTTP check: {'url_path=/' in lab.sh('nodo1', 'relevo', 'resource', 'config')}"])
+        recorder.settled_outputs("relevo service remove nginx")
+
+        for route in ("services/plan", "services"):
+            recorder.request(token, route, {"unit": "app", "vip": VIP, "tcp": "8000"})
+        recorder.configuration("added through the API: ")
+        if " 0.3." not in lab.sh("nodo1", "relevo", "--version"):
+            record_additions_of_0_4(recorder, token)
+        recorder.request(token, "services/remove", {"service": "app"})
+    return recorder.facts
+
+
+def record() -> None:
+    scenario, tree, path = sys.argv[1:]
+    found = record_services(tree) if scenario == "services" else record_resources()
+    Path(path).write_text(json.dumps(sorted(found)), encoding="utf-8")
 
 
 main(record)

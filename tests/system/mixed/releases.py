@@ -12,10 +12,10 @@ import tempfile
 
 from labkit import BIN, Lab, run, wait_until
 from skips import need_shared, skip
-from testhosts import QUICKLY, Bed
+from testhosts import Bed
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-LEVELS = {"6fc7e33": 0, "00b17e40": 1, "d7ada0de": 1, "698a7f79": 1}  # the membership protocol level of each release, oldest first
+LEVELS = {"6fc7e33": 0, "00b17e40": 1, "d7ada0de": 1, "698a7f79": 1, "457020f4": 1}  # the membership protocol level of each, oldest first
 RELEASE = os.environ.get("RELEVO_RELEASE", list(LEVELS)[-1])
 PLACE = "/var/opt/relevo"  # the one tree of a lab's host that is its own and survives a power cycle
 PROGRAMS = ("relevo", "relevo-membershipd", "relevo-resmgrd", "relevo-arbiter")
@@ -76,6 +76,13 @@ class Programs:
 
     def __exit__(self, *_):
         shutil.rmtree(self.top, ignore_errors=True)
+
+
+def switch_programs(lab: Lab, node: str, tree: str) -> None:
+    """Gives one host of a lab with systemd the programs and agents of a release, or those of today() again."""
+    for part in (f"{today()}/bin", f"{today()}/ocf"):
+        lab.sh(node, *(("umount", "--lazy") if tree == today() else ("mount", "--bind", f"{tree}/{os.path.basename(part)}")), part)
+    lab.sh(node, "systemctl", "restart", "relevo-hostd-helper", "relevo-hostd")
 
 
 class Configured:
@@ -145,36 +152,9 @@ class InstalledHosts(Configured, Bed):
         self.sh(node, "systemctl", "enable", "--now", "relevo-membershipd", "relevo-resmgrd")
 
 
-RULES = """#!/usr/bin/make -f
-%:
-	dh $@ --buildsystem=none --with installsysusers
-override_dh_auto_install:
-	mkdir -p debian/relevo/usr/lib/relevo debian/relevo/lib/systemd/system
-	cp -r {tree}/bin debian/relevo/usr/sbin && mv debian/relevo/usr/sbin/compat debian/relevo/usr/lib/relevo/
-	for link in debian/relevo/usr/lib/relevo/compat/*; do ln -sfn ../../../sbin/relevo $$link; done
-	cp -r {tree}/ocf debian/relevo/usr/lib/relevo/
-	for unit in membershipd stop-propagation resmgrd; do sed 's:@SBINDIR@:/usr/sbin:; s:=notify:=exec:; /Watchdog/d; /@DOCDIR@/d; /@BINDIR@/d' {packaging}/systemd/relevo-$$unit.service.in \\
-	  > debian/relevo/lib/systemd/system/relevo-$$unit.service; done
-	install -D -m 644 {packaging}/systemd/relevo.sysusers debian/relevo/usr/lib/sysusers.d/relevo.conf
-override_dh_dwz override_dh_strip:
-override_dh_installsystemd:
-	dh_installsystemd --no-enable --no-start --no-stop-on-upgrade relevo-membershipd.service relevo-resmgrd.service
-"""
-
-
-def former_package(former):
-    """The former release had no package: this is one, with today's scripts. Its programs look for each other in one folder."""
-    top = os.path.abspath(f"{HERE}/../../..")
-    source = f"{former.top}/package/relevo"
-    shutil.copytree(f"{top}/packaging/debian", f"{source}/debian", ignore=shutil.ignore_patterns("relevo", "*relevo-*", "*.install"))
-    with open(f"{source}/debian/rules", "w", encoding="utf-8") as file:
-        file.write(RULES.format(tree=former.top, packaging=f"{top}/packaging"))
-    with open(f"{source}/debian/control", encoding="utf-8") as file:
-        control = file.read().partition("\nPackage: relevo-hostd")[0]
-    with open(f"{source}/debian/control", "w", encoding="utf-8") as file:
-        file.write(control)
-    with open(f"{source}/debian/changelog", "w", encoding="utf-8") as file:
-        file.write(f"relevo (0.1.0~{former.name}) unstable; urgency=medium\n\n  * Former release.\n\n"
-                   " -- Relevo developers <relevo@example.org>  Mon, 21 Dec 2026 02:52:00 +0000\n")
-    run("env", *QUICKLY.split(), "dpkg-buildpackage", "-b", "-us", "-uc", cwd=source, timeout=900)
-    return glob.glob(f"{former.top}/package/relevo_*.deb")[0]
+def former_package() -> str:
+    """Returns the Debian package of the release under test."""
+    packages = glob.glob(f"{former_release()}/relevo_*_{run('dpkg', '--print-architecture').stdout.strip()}.deb")
+    if not packages:
+        skip(f"release {RELEASE} has no package for this architecture")
+    return packages[0]

@@ -57,7 +57,7 @@ def test():
         if not shutil.which("dh"):
             print("skipped: no packages can be made (package debhelper)")
             sys.exit(77)
-        old, new = former_package(former), todays_package()
+        old, new = shutil.copy(former_package(), former.top), todays_package()
         with InstalledHosts(3) as hosts:
             update(hosts, old, new)
 

@@ -2,15 +2,19 @@
 
 Everything that was configured is there, the keys are taken, ring numbers go on, and what ran is running once.
 Every node can decrypt the secrets, and has the API tokens and the history of changes.
+
+usage: state.py [service]    with service, the state of two nodes that run nginx as a service
 """
 import json
 import re
+import sys
 import tarfile
 import xml.etree.ElementTree as ET
 
 from audit import settle
 from labkit import RELEVO, VIP, Lab, expect, main, run, wait_until
 from releases import Hosts, former_release, today
+from skips import need_program
 from truth import Truth
 
 
@@ -24,13 +28,19 @@ def reserved(hosts, node):
     return int(re.search(r"reserved (\d+)", hosts.sh(node, "sh", "-c", "cat /var/lib/relevo/ringid_?")).group(1))
 
 
-def restart_hostd(hosts: Hosts, node: str) -> None:
+def restart_hostd(hosts: Lab, node: str) -> None:
     """Makes relevo-hostd read the restored files. The lab started it before they existed."""
     before = wait_until("relevo-hostd runs", lambda: hosts.pid_of(node, "relevo-hostd"))
     hosts.sh(node, "chown", "-R", "relevo-hostd:haclient", "/var/lib/relevo-hostd")
     Lab.sh(hosts, node, "systemctl", "restart", "relevo-hostd")  # Only the lab's own PATH has its systemctl.
     wait_until("relevo-hostd has restarted", lambda: hosts.pid_of(node, "relevo-hostd") not in (None, before)
                and "tokens" in hosts.sh(node, "relevo", "token", "list", "--json", check=False))
+
+
+def restore(hosts: Lab, kind: str, node: str) -> None:
+    with open(f"{former_release()}/{kind}-{node}.tar", "rb") as state:  # a host has a /tmp of its own, where it may lie
+        run(RELEVO, "lab", "exec", "--name", hosts.name, node, "--", "tar", "xf", "-", "-C", "/", "--no-same-owner", stdin=state)
+    restart_hostd(hosts, node)
 
 
 def stored_text(kind: str, node: str, path: str) -> str:
@@ -57,7 +67,7 @@ def check_tokens(hosts: Hosts, kind: str, node: str) -> None:
         expect(any(token.items() <= one.items() for one in listed), f"{kind}: {node} has the API token {token['name']} unchanged")
 
 
-def check_history(hosts: Hosts, kind: str, node: str) -> None:
+def check_history(hosts: Lab, kind: str, node: str) -> None:
     entries = map(json.loads, stored_text(kind, node, "var/lib/relevo/history").splitlines())
     if stored := {entry["version"] for entry in entries if "version" in entry}:
         listed = json.loads(hosts.sh(node, "relevo", "history", "--changes", "--json", "-n", "1000"))
@@ -69,9 +79,7 @@ def open_state(kind):
         epoch = number = 0
         for node in hosts.nodes():
             hosts.install(node, today())
-            with open(f"{former_release()}/{kind}-{node}.tar", "rb") as state:  # a host has a /tmp of its own, where it may lie
-                run(RELEVO, "lab", "exec", "--name", hosts.name, node, "--", "tar", "xf", "-", "-C", "/", "--no-same-owner", stdin=state)
-            restart_hostd(hosts, node)
+            restore(hosts, kind, node)
             epoch = max(epoch, int(re.search(r' epoch="(\d+)"', hosts.sh(node, "cat", "/var/lib/relevo/cib/cib.xml")).group(1)))
             number = max(number, reserved(hosts, node))
         saved = hosts.sh("nodo1", "cat", "/var/lib/relevo/cib/cib.xml")
@@ -96,8 +104,46 @@ def open_state(kind):
             check_history(hosts, kind, node)
 
 
+def open_service() -> None:
+    need_program("nginx", "nginx")
+    need_program("curl", "curl")
+    need_program("systemctl", "systemd")
+    with Lab(2, bare=True, systemd=True) as lab:
+        def shell(line: str, node: str = "nodo1") -> str:
+            return str(lab.sh(node, "sh", "-ec", f"exec 2>&1; {line}")).strip()
+
+        def serving() -> list[str]:
+            return [node for node in lab.nodes() if shell("systemctl is-active nginx || true", node) == "active"]
+
+        def answer() -> str:
+            return shell(f"curl -s --max-time 2 http://{VIP}/ || true", "client")
+
+        for node in lab.nodes():
+            restore(lab, "service", node)
+            shell(f"mkdir -p /var/www/html; echo {node} > /var/www/html/index.html; systemctl daemon-reload", node)
+        for node in lab.nodes():
+            shell("relevo cluster start --no-wait", node)
+        wait_until("the client gets an answer from the preferred node", lambda: answer() == "nodo2", 90, 0.5)
+        settle(lab, lab.nodes())
+        lost = configuration(stored_text("service", "nodo1", "var/lib/relevo/cib/cib.xml")) - configuration(shell("crm_resource --wait; cibadmin -Q"))
+        expect(not lost, f"the saved configuration is unchanged {lost or ''}")
+        for node in lab.nodes():
+            check_history(lab, "service", node)
+        shell("systemctl start nginx")
+        expect(serving() == ["nodo2"], "the start guard keeps nginx from starting on the standby node")
+        listed = shell("relevo service list --json")
+        expect([one["name"] for one in json.loads(listed)["services"]] == ["nginx"] and VIP in listed, "the service is listed with its address")
+        shell("relevo service update nginx --add-check 'tcp 80'; relevo node standby nodo2.example.com --wait")
+        expect(answer() == "nodo1" and serving() == ["nodo1"], "the service can be updated, and then fails over")
+        cib = ET.fromstring(shell("relevo service remove nginx >/dev/null; cibadmin -Q"))
+        expect({one.get("type") for one in cib.iter("primitive")} <= {"IPaddr2", "fence_relevo_lab"}, "its removal deletes the unit and both checks")
+
+
 def test():
     former_release()
+    if sys.argv[1:] == ["service"]:
+        open_service()
+        return
     for kind in ("stopped", "running"):
         open_state(kind)
 

@@ -47,7 +47,7 @@ def check(cluster_tree: str, last_tree: str, reporter: str, older_nodes: tuple[s
 
 
 def test() -> None:
-    with Programs("d7ada0de") as older:
+    with Programs("698a7f79") as older:
         check(older.top, today(), reporter=LAST, older_nodes=OTHERS)
         check(today(), older.top, reporter=OTHERS[0], older_nodes=(LAST,))
 

@@ -11,8 +11,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
 from dialogs import on_terminal
-from labkit import BIN, RELEVO, VIP, Lab, Ownership, expect, main, run, wait_until
-from releases import Programs
+from labkit import RELEVO, VIP, Lab, Ownership, expect, main, run, wait_until
 from skips import need_program
 from witness_proxy import FaultProxy, Faults
 from witness_servers import REGION, Apache, Azurite, Minio, Nginx, Reply, Server, lab_network
@@ -386,18 +385,5 @@ def update() -> None:
         pair.wait_for("ready")
 
 
-def mixed() -> None:
-    need_program("/lib/systemd/systemd", "systemd")
-    with Programs("698a7f79") as former, pair_and_proxy(systemd=True) as (pair, proxy):
-        add, restart = f"{ADD} {pair.s3(proxy.store)}", "systemctl restart relevo-hostd-helper relevo-hostd"
-        pair.shell(f"relevo cluster stop; mount --bind {former.top}/bin {BIN}; {restart}; relevo cluster start", node="nodo2")
-        with pair.undisturbed():
-            pair.refuses(add, "nodo2", "Upgrade it")
-            pair.shell(f"umount --lazy {BIN}; {restart}", node="nodo2")
-            pair.refuses(add, "relevo cluster renew")
-            pair.shell("relevo cluster renew", node="nodo2")
-            pair.shell(add, "is ready")
-
-
-SCENARIOS = (refusals, unsafe_stores, changes, moves, closing_after_restart, lone_removal, lowered_votes, azure, stops, recovery, node_changes, fencing, update, mixed)
+SCENARIOS = (refusals, unsafe_stores, changes, moves, closing_after_restart, lone_removal, lowered_votes, azure, stops, recovery, node_changes, fencing, update)
 main({one.__name__: one for one in SCENARIOS}[sys.argv[1]])

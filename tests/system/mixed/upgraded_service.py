@@ -1,8 +1,9 @@
-"""A service of the last release gets its start guard without a restart, and still fails over after a rollback."""
+"""A service of the last release keeps running through the upgrade and a rollback, and either release can manage it meanwhile."""
 import os
+import xml.etree.ElementTree as ET
 
-from labkit import BIN, VIP, Lab, expect, main, wait_until
-from releases import Programs
+from labkit import VIP, Lab, expect, main, wait_until
+from releases import Programs, switch_programs, today
 from skips import need_program
 
 
@@ -13,13 +14,8 @@ class Cluster:
     def shell(self, node: str, line: str) -> str:
         return str(self.lab.sh(node, "sh", "-ec", f"exec 2>&1; {line}", timeout=240)).strip()
 
-    def install(self, node: str, is_old: bool) -> None:
-        """Replaces the programs in the mount namespace of one host."""
-        self.shell(node, f"mount --bind {self.release}/bin {BIN}" if is_old else f"umount --lazy {BIN}")
-        self.shell(node, "systemctl restart relevo-hostd-helper relevo-hostd")
-
     def renew(self, node: str, is_old: bool) -> None:
-        self.install(node, is_old)
+        switch_programs(self.lab, node, self.release if is_old else today())
         self.shell(node, "relevo cluster renew; crm_resource --wait")
 
     def running_on(self, unit: str) -> list[str]:
@@ -33,28 +29,28 @@ def test() -> None:
         cluster = Cluster(lab, os.path.abspath(former.top))
         shell = cluster.shell
         for node in lab.nodes():
-            cluster.install(node, is_old=True)
+            switch_programs(lab, node, cluster.release)
             shell(node, "printf '[Service]\\nExecStart=/usr/bin/python3 -m http.server\\n' > /etc/systemd/system/app.service; systemctl daemon-reload")
         shell("nodo2", shell("nodo1", f"relevo vip add {VIP} | grep '^relevo vip join'"))
         shell("nodo1", f"relevo service add nginx --vip {VIP} --http /")
         invocation = shell("nodo1", "systemctl show -p InvocationID nginx")
 
         cluster.renew("nodo2", is_old=False)
-        expect("Upgrade" in shell("nodo2", "! relevo service update nginx"), "an update needs this release on all nodes")
         for node in lab.nodes():
             shell(node, f"relevo service add app --vip {VIP} --tcp 8000")
             expect(cluster.running_on("app") == ["nodo1"], f"{node} adds a service to a mixed cluster")
-            shell(node, "relevo service remove app")
+            shell("nodo2" if node == "nodo1" else "nodo1", "relevo service remove app")
+            expect(cluster.running_on("app") == [], "the other release removes it")
 
         cluster.renew("nodo1", is_old=False)
-        expect("no start guard" in shell("nodo1", "relevo service list"), "the list names the missing guard")
-        shell("nodo2", "relevo service update nginx; systemctl start nginx")
-        expect(cluster.running_on("nginx") == ["nodo1"], "the update installs the guard")
+        shell("nodo2", "relevo service update nginx --add-check 'tcp 80'; systemctl start nginx")
+        expect(cluster.running_on("nginx") == ["nodo1"], "the start guard works after the upgrade and an update")
         cluster.renew("nodo2", is_old=True)
         shell("nodo1", "relevo cluster renew; crm_resource --wait")
         expect(shell("nodo1", "systemctl show -p InvocationID nginx") == invocation, "nothing has restarted the service")
         shell("nodo1", "relevo node standby")
-        wait_until("the last release starts a guarded service", lambda: cluster.running_on("nginx") == ["nodo2"])
+        wait_until("the last release starts the updated service", lambda: cluster.running_on("nginx") == ["nodo2"])
+        expect(not ET.fromstring(shell("nodo2", "crm_resource --wait; crm_mon --output-as=xml")).findall("failures/failure"), "no check has failed")
 
 
 main(test)
