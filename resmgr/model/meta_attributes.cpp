@@ -57,7 +57,7 @@ const std::vector<ClusterOption>& meta_attributes() {
        "How long a planned stop or demotion waits after the resource's endpoint has begun to fail, so that "
        "load balancers can react. The wait is at most half of cluster-delay."},
       {"relevo-local-files", text, "", "",
-       "The configuration files that may differ between the nodes, as patterns separated by commas."},
+       "The configuration files and data that may differ between the nodes, as patterns separated by commas."},
       {"relevo-parallel-addresses", boolean, "false", "",
        "Whether consecutive virtual IPs in a group start and stop together. The other members keep their order."},
       {"relevo-start-alone", boolean, "false", "",

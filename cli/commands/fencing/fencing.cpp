@@ -13,6 +13,7 @@
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/config/witness_stores.hpp"
 #include "common/message/codes/fencing_setup.hpp"
 #include "common/message/codes/sbd_command.hpp"
 #include "common/message/codes/witness_command.hpp"
@@ -88,6 +89,8 @@ int end_pause(const Arguments& args) {
 }  // namespace
 
 CommandTable commands() {
+  static const auto witness_help = fmt::format("Use the witness {}, and the watchdogs if there is no device",
+                                               config::list_store_types("{} {}", ", ", " or "));
   return {
       Command(
           "status", "Show how each node is fenced (default)", show_status,
@@ -98,40 +101,38 @@ CommandTable commands() {
                 {{"--json", "Print the status as JSON"}, root_option})),
       Command(
           "setup,enable", "Find, configure and test a way to fence the nodes", run_setup,
-          Usage(
-              "[OPTION...] [--witness TYPE LOCATION]", 0, 1,
-              "Examine the nodes, recommend a way to fence them, and configure and test it.\n"
-              "On a terminal, the command asks for what it needs. All nodes must be online.\n"
-              "Run it again after you add, replace or remove a node. It changes only what differs.\n\n"
-              "Examples:\n"
-              "  relevo fencing setup\n"
-              "  relevo fencing setup --device ipmi --user admin --password-file /root/bmc --yes\n"
-              "  relevo fencing setup --watchdog --witness directory /mnt/witness\n"
-              "  relevo fencing setup --disk /dev/disk/by-id/wwn-0x5000 --test --yes",
-              witness_admin::with_witness_options(
-                  {{"--device TYPE",
-                    "Power off a failed node through ipmi, redfish, libvirt, proxmox, vmware, aws, azure, google, "
-                    "hetzner or openstack"},
-                   repeatable_option("--address [NODE=]HOST", "Reach the BMC or hypervisor at HOST"),
-                   repeatable_option("--user [NODE=]NAME", "Log in to the BMC, hypervisor or cloud as NAME"),
-                   repeatable_option("--password-file [NODE=]FILE",
-                                     "Read the password or API key from FILE, or from standard input with -"),
-                   {"--ssh-key FILE", "Log in to libvirt's host with this private key, which every node must have"},
-                   repeatable_option("--vm NODE=NAME", "Name the virtual machine of a node (for Proxmox, its ID)"),
-                   {"--insecure", "Do not verify the TLS certificate of the BMC or hypervisor"},
-                   repeatable_option("--option NAME=VALUE", "Set another parameter of the fence agent"),
-                   {"--prefer NODE",
-                    "Let NODE continue if two nodes lose contact (default: the node with the most resources)"},
-                   {"--watchdog", "Use the watchdogs; with a device, use them if the device fails"},
-                   {"--softdog", "Use the watchdogs, and load the software watchdog on nodes that have none"},
-                   {"--disk PATH", "Use the watchdogs and this shared disk (SBD); the disk is overwritten"},
-                   {"--arbiter HOST", "Use the arbiter on HOST, and the watchdogs if there is no device"},
-                   {"--arbiter-token-file FILE", "Read the arbiter's token from FILE"},
-                   {"--test", "Also reboot each of the other nodes by fencing it"},
-                   {"--yes", "Accept the recommendation, and do not ask for confirmation"},
-                   {"--plan", "Show the arrangement, and change nothing"},
-                   {"--witness TYPE",
-                    "Use the witness s3 URL, azure URL or directory PATH, and the watchdogs if there is no device"}}))),
+          Usage("[OPTION...] [--witness TYPE LOCATION]", 0, 1,
+                "Examine the nodes, recommend a way to fence them, and configure and test it.\n"
+                "On a terminal, the command asks for what it needs. All nodes must be online.\n"
+                "Run it again after you add, replace or remove a node. It changes only what differs.\n\n"
+                "Examples:\n"
+                "  relevo fencing setup\n"
+                "  relevo fencing setup --device ipmi --user admin --password-file /root/bmc --yes\n"
+                "  relevo fencing setup --watchdog --witness directory /mnt/witness\n"
+                "  relevo fencing setup --disk /dev/disk/by-id/wwn-0x5000 --test --yes",
+                witness_admin::with_witness_options(
+                    {{"--device TYPE",
+                      "Power off a failed node through ipmi, redfish, libvirt, proxmox, vmware, aws, azure, google, "
+                      "hetzner or openstack"},
+                     repeatable_option("--address [NODE=]HOST", "Reach the BMC or hypervisor at HOST"),
+                     repeatable_option("--user [NODE=]NAME", "Log in to the BMC, hypervisor or cloud as NAME"),
+                     repeatable_option("--password-file [NODE=]FILE",
+                                       "Read the password or API key from FILE, or from standard input with -"),
+                     {"--ssh-key FILE", "Log in to libvirt's host with this private key, which every node must have"},
+                     repeatable_option("--vm NODE=NAME", "Name the virtual machine of a node (for Proxmox, its ID)"),
+                     {"--insecure", "Do not verify the TLS certificate of the BMC or hypervisor"},
+                     repeatable_option("--option NAME=VALUE", "Set another parameter of the fence agent"),
+                     {"--prefer NODE",
+                      "Let NODE continue if two nodes lose contact (default: the node with the most resources)"},
+                     {"--watchdog", "Use the watchdogs; with a device, use them if the device fails"},
+                     {"--softdog", "Use the watchdogs, and load the software watchdog on nodes that have none"},
+                     {"--disk PATH", "Use the watchdogs and this shared disk (SBD); the disk is overwritten"},
+                     {"--arbiter HOST", "Use the arbiter on HOST, and the watchdogs if there is no device"},
+                     {"--arbiter-token-file FILE", "Read the arbiter's token from FILE"},
+                     {"--test", "Also reboot each of the other nodes by fencing it"},
+                     {"--yes", "Accept the recommendation, and do not ask for confirmation"},
+                     {"--plan", "Show the arrangement, and change nothing"},
+                     {"--witness TYPE", witness_help}}))),
       Command("test", "Reboot another node by fencing it, and check that it returns", run_test,
               Usage("NODE [--yes]", 1, 1,
                     "Move the resources off another node, fence it, and check that it really reboots and rejoins.\n\n"
