@@ -132,7 +132,7 @@ def open_service() -> None:
         shell("systemctl start nginx")
         expect(serving() == ["nodo2"], "the start guard keeps nginx from starting on the standby node")
         listed = shell("relevo service list --json")
-        expect([one["name"] for one in json.loads(listed)["services"]] == ["nginx"] and VIP in listed, "the service is listed with its address")
+        expect([one["name"] for one in json.loads(listed)] == ["nginx"] and VIP in listed, "the service is listed with its address")
         shell("relevo service update nginx --add-check 'tcp 80'; relevo node standby nodo2.example.com --wait")
         expect(answer() == "nodo1" and serving() == ["nodo1"], "the service can be updated, and then fails over")
         cib = ET.fromstring(shell("relevo service remove nginx >/dev/null; cibadmin -Q"))

@@ -52,7 +52,7 @@ std::string legacy_outline(const UserMessage& message) { return outline_of(said_
 }  // namespace
 
 TEST_CASE("message IDs: each ID of a release with a catalogue keeps its values", "[hostd_page]") {
-  for (const auto& [code, values] : pinned_ids(GENERATE("d7ada0de", "698a7f79"))) {
+  for (const auto& [code, values] : pinned_ids(GENERATE("d7ada0de", "698a7f79", "457020f4"))) {
     CAPTURE(code);
     const auto entry = find_in_catalogue(code).value_or(CatalogueEntry{});
     CHECK(entry.code == code);
