@@ -1,5 +1,5 @@
-// Every node runs the checks of an address, except in one case. A service does not answer on its standby nodes, so a
-// list with a check that connects is added to the service. The command never removes a check that it has not added.
+// Every node runs the checks of an address, unless it has a service. A service does not answer on its standby nodes, so
+// a list with a check that connects is added to the service. The command never removes a check that it has not added.
 #include "cli/commands/vip/check_command.hpp"
 
 #include <algorithm>
@@ -94,8 +94,13 @@ int replace_checks(session::Session& session, const std::string& address, const 
   const auto canonical = ip ? ip_text(*ip) : found->address;
   const auto checks = parse_checks(texts, canonical);
   if (!checks) return print_error(checks.error());
-  const bool is_for_service =
-      !services.empty() && std::ranges::any_of(*checks, [](const health::Check& one) { return one.port != 0; });
+  // The files of keepalived define the checks that the nodes run for an imported address.
+  const bool is_imported = edit::vip::is_imported(session.document(), found->unit_id);
+  if (is_imported && services.empty())
+    return print_error({msg::vip_command::checks_imported(address), ErrorKind::invalid},
+                       msg::vip_command::checks_imported_hint());
+  const auto needs_service = [&](const health::Check& one) { return is_imported || one.port != 0; };
+  const bool is_for_service = !services.empty() && std::ranges::any_of(*checks, needs_service);
   if (is_for_service && services.size() > 1) {
     std::vector<std::string> names;
     for (const auto& one : services) names.push_back(one.definition.name);
@@ -103,9 +108,6 @@ int replace_checks(session::Session& session, const std::string& address, const 
   }
   const auto node_checks = is_for_service ? Checks() : parse_node_checks(texts, canonical);
   if (!node_checks) return print_error(node_checks.error());
-  if (edit::vip::is_imported(session.document(), found->unit_id) && (services.empty() || !node_checks->empty()))
-    return print_error({msg::vip_command::checks_imported(address), ErrorKind::invalid},
-                       msg::vip_command::checks_imported_hint());
   for (const auto& one : services) {
     if (const int code =
             replace_service_checks(session, one.definition, found->id, is_for_service ? *checks : Checks());
