@@ -5,6 +5,7 @@
 
 #include "cli/plans/fencing/arrangement.hpp"
 #include "cli/plans/fencing/edits.hpp"
+#include "common/message/codes/edit.hpp"
 #include "common/message/codes/fencing_change.hpp"
 #include "common/message/codes/fencing_setup.hpp"
 #include "resmgr/cib/apply.hpp"
@@ -236,6 +237,12 @@ TEST_CASE("a trial device fences no node, and only such a device of the setup is
   const auto tried = after_edit(before, add_trial_devices({before}, {devices_for(before, "ipmi", hosts)}));
   CHECK(existing_devices(tried).size() == 2);
   CHECK(fencer::fencing_levels_for(tried, {"n1", false, {"n2"}}, {}).levels.size() == 1);
+  CHECK(remove_stale_devices({tried}).warnings.empty());
+  const auto devices = existing_devices(tried);
+  const auto ban = fmt::format(R"(<rsc_location id="mine" rsc="{}" node="n2" score="-INFINITY"/>)",
+                               std::ranges::find_if(devices, [](const auto& one) { return one.is_stale; })->id);
+  REQUIRE(tried.section("constraints").append_buffer(ban.data(), ban.size()));
+  CHECK(remove_stale_devices({tried}).warnings == std::vector{msg::edit::removing_constraint("mine")});
   const auto cleaned = after_edit(tried, remove_stale_devices({tried}));
   CHECK(existing_devices(cleaned).size() == 1);
   CHECK(edit::find_resource(cleaned, "fence-n3"));
