@@ -23,8 +23,7 @@ struct ConfiguredUnit {
 using ConfiguredUnits = std::map<std::string, ConfiguredUnit>;
 
 /// Returns the units of all resources. No unit is a member of two of them.
-[[nodiscard]] ConfiguredUnits configured_units(const cib::Document& document,
-                                               LocalTime now = {WallTime{}, std::chrono::seconds{}});
+[[nodiscard]] ConfiguredUnits configured_units(const cib::Document& document, LocalTime now);
 /// Returns the guards that each node needs for those units.
 [[nodiscard]] Requirements requirements_of(const ConfiguredUnits& units);
 
