@@ -1,7 +1,7 @@
 # `relevo witness`, against real storage servers.
 foreach(scenario IN ITEMS refusals unsafe_stores changes moves closing_after_restart lone_removal lowered_votes azure stops recovery
                           node_changes fencing update)
-  relevo_system_test(witness.${scenario} witness_commands.py ${scenario} IMPORTS mixed)
+  relevo_system_test(witness.${scenario} witness_commands.py ${scenario})
 endforeach()
 
 # Failover with a witness.
