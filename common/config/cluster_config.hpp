@@ -76,9 +76,11 @@ struct TotemConfig {
   IpVersion ip_version = IpVersion::system;
 };
 
+enum class StoreId : std::uint8_t;  // see witness_stores.hpp
+
 /// The store that a witness uses: `device { model: witness  witness { ... } }`.
 struct WitnessConfig {
-  std::string type{};      ///< s3, azure or directory
+  StoreId type{};
   std::string location{};  ///< a URL with the bucket or container, or a path
   std::string region{};    ///< for s3
   std::string id{};        ///< new for each `relevo quorum witness add`, so that the state of an earlier one is void

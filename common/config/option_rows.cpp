@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "common/config/witness_stores.hpp"
 #include "common/message/codes/config.hpp"
 
 namespace relevo::config {
@@ -179,7 +180,8 @@ void quorum_sections(std::vector<OptionRow>& table) {
   net.move_to(table);
 
   Rows witness("quorum.device.witness");
-  witness.choice("type", "s3|azure|directory");
+  static const auto store_names = list_store_types("{}", "|", "|");
+  witness.choice("type", store_names);
   witness.text("location");
   witness.word("region id");
   witness.boolean("late_claim");

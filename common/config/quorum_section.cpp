@@ -5,6 +5,7 @@
 
 #include "common/base/text.hpp"
 #include "common/config/raw_values.hpp"
+#include "common/config/witness_stores.hpp"
 #include "common/message/codes/config.hpp"
 #include "common/message/codes/witness_config.hpp"
 
@@ -31,7 +32,7 @@ Status check_options_of_model(const ClusterConfig& config, const std::string& mo
 
 Status check_location(const WitnessConfig& witness, std::string_view file) {
   const auto& location = witness.location;
-  if (witness.type == "directory")
+  if (!store_type(witness).has_url)
     return location.starts_with('/') ? Status{} : fail(ErrorKind::invalid, msg::witness_config::invalid_directory(file));
   // Every user can read cluster.conf, so the URL must not contain a credential.
   const bool is_url = location.starts_with("https://") || location.starts_with("http://");
@@ -46,17 +47,19 @@ Status fill_witness(ClusterConfig& config, std::string_view file) {
   for (const auto* option : {"type", "location", "id"})
     if (!has_value(config, section + option))
       return fail(ErrorKind::invalid, msg::witness_config::option_missing(file, option));
-  witness.type = word_of(config, section + "type");
+  const auto* type = find_store_type(word_of(config, section + "type"));
+  if (type == nullptr) return fail(ErrorKind::invalid, msg::witness_config::option_missing(file, "type"));
+  witness.type = type->id;
   witness.location = word_of(config, section + "location");
   witness.region = word_of(config, section + "region");
   witness.id = word_of(config, section + "id");
   witness.late_claim = flag_of(config, section + "late_claim", true);
   witness.check_interval =
       std::chrono::milliseconds(number_of(config, section + "check_interval", to_ms(witness.check_interval)));
-  if (witness.type == "s3" && witness.region.empty())
+  if (type->needs_region && witness.region.empty())
     return fail(ErrorKind::invalid, msg::witness_config::option_missing(file, "region"));
-  if (witness.type != "s3" && !witness.region.empty())
-    return fail(ErrorKind::invalid, msg::witness_config::option_of_other_device(file, "region", witness.type));
+  if (!type->needs_region && !witness.region.empty())
+    return fail(ErrorKind::invalid, msg::witness_config::option_of_other_device(file, "region", type->name));
   const bool has_one_vote_each = std::ranges::all_of(config.nodes, [](const auto& node) { return node.votes == 1; });
   if (config.nodes.size() != 2 || !has_one_vote_each || config.quorum.expected_votes > 3)
     return fail(ErrorKind::invalid, msg::witness_config::needs_two_nodes(file));

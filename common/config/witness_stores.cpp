@@ -38,7 +38,7 @@ constexpr std::array store_table{
 std::span<const StoreType> store_types() { return store_table; }
 
 const StoreType& store_type(const WitnessConfig& witness) {
-  const auto* const row = std::ranges::find(store_table, witness.type, &StoreType::name);
+  const auto* const row = std::ranges::find(store_table, witness.type, &StoreType::id);
   RELEVO_ASSERT(row != store_table.end(), "the table of the witness's stores lacks a row");
   return *row;
 }

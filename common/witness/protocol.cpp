@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "common/config/witness_stores.hpp"
 #include "common/message/codec.hpp"
 
 namespace relevo::witness {
@@ -20,8 +21,8 @@ Bytes encode(const Job& job) {
   Writer out;
   out.u64(request.id);
   out.u8(static_cast<std::uint8_t>(request.kind));
-  for (const auto* text :
-       {&request.name, &request.body, &store.config.type, &store.config.location, &store.config.region})
+  const std::string type(config::store_type(store.config).name);
+  for (const auto* text : {&request.name, &request.body, &type, &store.config.location, &store.config.region})
     out.text(*text);
   out.boolean(store.files.has_value());
   if (store.files) {
@@ -47,7 +48,9 @@ std::optional<Job> decode_job(BytesView bytes) {
   Reader in(bytes);
   Job job;
   job.request = {in.u64(), static_cast<Request::Kind>(in.u8()), in.text(), in.text(longest_object)};
-  job.store.config = {in.text(), in.text(), in.text()};
+  const auto* type = config::find_store_type(in.text());
+  if (type == nullptr) return std::nullopt;
+  job.store.config = {type->id, in.text(), in.text()};
   if (in.boolean()) job.store.files = StoreFiles{in.text(), in.text()};
   job.store.is_candidate = in.boolean();
   job.store.new_connection = in.boolean();

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "common/config/link_numbers.hpp"
+#include "common/config/witness_stores.hpp"
 #include "membership/client/listing.hpp"
 
 namespace relevo::membership {
@@ -136,7 +137,7 @@ Json quorum_json(const stack::Status& status, const config::QuorumConfig& config
   if (!status.witness || !status.quorum.witness || !config.device.witness) return quorum;
   const auto& summary = *status.witness;
   quorum["device_trouble"] = status.quorum.witness->trouble.text();
-  quorum["witness"] = {{"type", config.device.witness->type},
+  quorum["witness"] = {{"type", relevo::config::store_type(*config.device.witness).name},
                        {"location", config.device.witness->location},
                        {"state", summary.state},
                        {"holder", status.quorum.witness->holder.value},

@@ -3,13 +3,15 @@
 
 #include <fmt/format.h>
 
+#include "common/config/witness_stores.hpp"
+
 namespace relevo::quorum {
 
 std::uint64_t device_id(const config::DeviceConfig& device) {
   // FNV-1a, 64 bits: names are compared, not defended.
   std::uint64_t hash = 0xcbf29ce484222325ULL;
   const auto& witness = device.witness;
-  const auto name = witness ? fmt::format("{} {} {}", witness->type, witness->location, witness->id)
+  const auto name = witness ? fmt::format("{} {} {}", config::store_type(*witness).name, witness->location, witness->id)
                             : fmt::format("{} {}", device.host, device.port);
   for (const char c : name) hash = (hash ^ static_cast<std::uint8_t>(c)) * 0x100000001b3ULL;
   return hash;

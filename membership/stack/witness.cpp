@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "common/config/witness_stores.hpp"
 #include "common/message/codes/witness.hpp"
 #include "membership/quorum/configured.hpp"
 #include "membership/stack/impl.hpp"
@@ -52,7 +53,7 @@ void Stack::Impl::configure_witness(Instant now) {
       .grace = configured_totem.failure_grace.after_detection,
       .detection_skew = std::max<Duration>(configured_totem.link_timeout, links.patience() - 400ms),
       .name = own_name,
-      .repeats_requests = device.witness->type != "directory"};
+      .repeats_requests = relevo::config::store_type(*device.witness).repeats_requests};
   if (witness) return witness->configure(settings, now);
   client_id = id;
   const auto seed = Rng(incarnation.value).fork(configured_version).next();

@@ -4,6 +4,8 @@
 #include <ctime>
 #include <utility>
 
+#include "common/base/assert.hpp"
+#include "common/config/witness_stores.hpp"
 #include "common/io/blocking_wait.hpp"
 #include "common/io/spawn.hpp"
 #include "common/message/codes/witness_store.hpp"
@@ -18,6 +20,26 @@ using Clock = std::chrono::steady_clock;
 /// A firewall may silently drop a connection that has been idle for longer.
 constexpr auto longest_idle_time = 15s;
 constexpr int most_attempts = 6;
+
+/// Adds what the protocol of the store needs, and the proof of the credentials.
+Status authenticate(http::Request& request, const Job& job, const std::string& credentials, WallTime now) {
+  switch (job.store.config.type) {
+    case config::StoreId::s3:
+      return parse_access_key(credentials).map([&](const AccessKey& key) {
+        sign(request, key, job.store.config.region, now);
+      });
+    case config::StoreId::azure:
+      return parse_sas_token(credentials).map([&](const SasToken& token) {
+        request.url += "?" + token.query;
+        request.headers["x-ms-version"] = "2021-08-06";
+        if (job.request.kind == Request::Kind::create) request.headers["x-ms-blob-type"] = "BlockBlob";
+      });
+    case config::StoreId::directory:
+      break;
+  }
+  RELEVO_ASSERT(false, "only a store with a URL gets HTTP requests");
+  return {};
+}
 
 Result<http::Request> http_request(const Job& job, const std::string& credentials, WallTime now) {
   const auto& config = job.store.config;
@@ -34,17 +56,7 @@ Result<http::Request> http_request(const Job& job, const std::string& credential
     request.headers.insert(is_google(request.url) ? std::pair("x-goog-if-generation-match", "0")
                                                   : std::pair("if-none-match", "*"));
   }
-  if (config.type == "s3") {
-    const auto key = parse_access_key(credentials);
-    if (!key) return pass(key.error());
-    sign(request, *key, config.region, now);
-  } else {
-    const auto token = parse_sas_token(credentials);
-    if (!token) return pass(token.error());
-    request.url += "?" + token->query;
-    request.headers["x-ms-version"] = "2021-08-06";
-    if (creates) request.headers["x-ms-blob-type"] = "BlockBlob";
-  }
+  if (auto done = authenticate(request, job, credentials, now); !done) return pass(done.error());
   request.headers["cache-control"] = "no-cache";
   return request;
 }

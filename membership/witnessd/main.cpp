@@ -9,6 +9,7 @@
 #include <thread>
 
 #include "common/args/daemon_options.hpp"
+#include "common/config/witness_stores.hpp"
 #include "common/message/codes/witness_store.hpp"
 #include "common/version/version.hpp"
 #include "membership/witnessd/bucket.hpp"
@@ -24,7 +25,7 @@ constexpr int most_threads = 64;
 void answer(const witness::Job& job, witness::Buckets& buckets) {
   const auto& store = job.store.config;
   const auto result =
-      store.type == "directory" ? perform_in_directory(store.location, job.request) : buckets.perform(job);
+      config::store_type(store).has_url ? buckets.perform(job) : perform_in_directory(store.location, job.request);
   auto reply = result ? *result : witness::Answer{.error = result.error().reason};
   reply.id = job.request.id;
   const auto packet = encode(reply);

@@ -5,6 +5,7 @@
 #include <cctype>
 #include <ctime>
 
+#include "common/config/witness_stores.hpp"
 #include "common/message/codes/witness_store.hpp"
 
 namespace relevo::witness {
@@ -28,7 +29,8 @@ UserMessage cause_of(const config::WitnessConfig& store, const http::Reply& repl
   const auto status = std::to_string(reply.status) + (code.empty() ? "" : " " + code);
   const auto region = word_in(reply, "x-amz-bucket-region", "<Region>");
   if (code == "RequestTimeTooSkewed") return text::wrong_clock();
-  if (store.type == "s3" && !region.empty() && region != store.region) return text::other_region(region, store.region);
+  const auto& type = config::store_type(store);
+  if (type.needs_region && !region.empty() && region != store.region) return text::other_region(region, store.region);
   if (code == "AuthorizationHeaderMalformed" || code == "InvalidRegion") return text::wrong_region(store.region);
   if (code == "InvalidAccessKeyId") return text::unknown_key();
   if (code == "SignatureDoesNotMatch") return text::wrong_secret();
@@ -36,7 +38,8 @@ UserMessage cause_of(const config::WitnessConfig& store, const http::Reply& repl
   if (reply.status == 404 || code == "InvalidBucketName") return text::no_bucket(store.location);
   if (reply.status / 100 == 3) return text::redirected(store.location);
   if (reply.status == 401 || reply.status == 403)
-    return store.type == "s3" ? text::key_denied(status) : text::sas_denied(status);
+    return type.credentials == config::CredentialFormat::sas_token ? text::sas_denied(status)
+                                                                   : text::key_denied(status);
   if (reply.status == 405 || reply.status == 501) return text::condition_unsupported(status);
   return text::unexpected_status(store.location, status);
 }

@@ -57,7 +57,8 @@ std::vector<std::string> to_vector(const Names& names) { return {names.begin(), 
 
 Names ocf_types(const std::string& provider) {
   Names types;
-  for (const auto& dir : ocf_directories()) types.merge(names_in(fmt::format("{}/resource.d/{}", dir, provider), false));
+  for (const auto& dir : ocf_directories())
+    types.merge(names_in(fmt::format("{}/resource.d/{}", dir, provider), false));
   return types;
 }
 

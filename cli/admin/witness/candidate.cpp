@@ -13,6 +13,10 @@
 namespace relevo::cli::witness_admin {
 namespace {
 
+/// The options that name a file with credentials.
+constexpr std::pair<const char*, std::string WitnessOptions::*> credentials_options[] = {
+    {"--key-file", &WitnessOptions::key_file}, {"--sas-file", &WitnessOptions::sas_file}};
+
 /// Returns whether the value has neither control or invisible characters, nor the syntax of cluster.conf, nor any of
 /// `forbidden`.
 bool is_plain(const std::string& value, const std::string& forbidden) {
@@ -24,42 +28,44 @@ bool is_plain(const std::string& value, const std::string& forbidden) {
 /// Returns an empty message if the options are valid.
 UserMessage find_mistake(const WitnessOptions& options) {
   namespace text = msg::witness_command;
-  const auto &type = options.type, &location = options.location;
-  if (type != "s3" && type != "azure" && type != "directory") return text::type_invalid();
-  if (type == "directory" && !(location.starts_with('/') && is_plain(location, ""))) return text::path_invalid();
+  const auto& location = options.location;
+  const auto* type = config::find_store_type(options.type);
+  if (type == nullptr) return unknown_type();
+  if (!type->has_url && !(location.starts_with('/') && is_plain(location, ""))) return text::path_invalid();
   const bool is_url = location.starts_with("https://") || location.starts_with("http://");
-  if (type != "directory" && !(is_url && is_plain(location, " @?"))) return text::url_invalid();
-  for (const auto& [option, is_unused] : {std::pair{"--region", !options.region.empty() && type != "s3"},
-                                          {"--key-file", !options.key_file.empty() && type != "s3"},
-                                          {"--sas-file", !options.sas_file.empty() && type != "azure"},
-                                          {"--ca-file", !options.ca_file.empty() && !location.starts_with("https:")}})
-    if (is_unused) return text::option_unused(option, type, location);
+  if (type->has_url && !(is_url && is_plain(location, " @?"))) return text::url_invalid();
+  const auto unused = [&](const char* option) { return text::option_unused(option, type->name, location); };
+  if (!options.region.empty() && !type->needs_region) return unused("--region");
+  for (const auto& [option, path] : credentials_options)
+    if (!(options.*path).empty() && type->credentials_option != option) return unused(option);
+  if (!options.ca_file.empty() && !location.starts_with("https:")) return unused("--ca-file");
   if (!is_plain(options.region, " /:")) return text::region_invalid();
   if (!options.late_claim.empty() && !parse_bool(options.late_claim)) return text::late_claim_invalid();
   return {};
 }
 
 /// Leaves `content` unchanged if the option was omitted.
-Status read_option_file(const char* option, const std::string& path, std::string& content) {
+Status read_option_file(std::string_view option, const std::string& path, std::string& content) {
   if (path.empty()) return {};
   if (path != "-" && !io::file_exists(path))
     return fail(ErrorKind::not_found, msg::witness_command::file_missing(option));
   auto read = io::read_file(path == "-" ? "/dev/stdin" : path, 512U << 10);
-  if (!read) return in_context(read.error(), option);
+  if (!read) return in_context(read.error(), std::string(option));
   content = std::move(*read);
   return {};
 }
 
-/// Checks the credentials. Of an AWS file, it returns only the key in use, so that other profiles stay on this node.
-Result<std::string> credentials_to_install(const std::string& content, bool is_s3) {
-  if (!is_s3) return witness::parse_sas_token(content).map([](const auto& token) { return token.query + "\n"; });
-  return witness::parse_access_key(content).map([](const auto& key) {
-    return fmt::format("[default]\naws_access_key_id = {}\naws_secret_access_key = {}\n{}", key.id, key.secret,
-                       key.session_token.empty() ? "" : "aws_session_token = " + key.session_token + "\n");
-  });
+}  // namespace
+
+std::string* credentials_path(WitnessOptions& options, const config::StoreType& type) {
+  for (const auto& [option, path] : credentials_options)
+    if (type.credentials_option == option) return &(options.*path);
+  return nullptr;
 }
 
-}  // namespace
+UserMessage unknown_type() {
+  return msg::witness_command::type_invalid(config::list_store_types("'{} {}'", ", ", " or "));
+}
 
 std::vector<Option> with_witness_options(std::vector<Option> options) {
   options.insert(options.end(),
@@ -91,11 +97,15 @@ Result<Candidate> read_candidate(const io::Root& root, const config::ClusterConf
   Candidate out{.config = device.witness.value_or(config::WitnessConfig{})};
   auto& config = out.config;
   options.location.erase(options.location.find_last_not_of('/') + 1);
-  if (options.type.empty()) std::tie(options.type, options.location) = std::tie(config.type, config.location);
+  if (options.type.empty() && device.witness) {
+    options.type = config::store_type(config).name;
+    options.location = config.location;
+  }
   if (const auto mistake = find_mistake(options); !mistake.empty()) return fail(ErrorKind::invalid, mistake);
-  out.is_new = options.type != config.type || options.location != config.location;
+  const auto& type = *config::find_store_type(options.type);
+  out.is_new = !device.witness || type.id != config.type || options.location != config.location;
   if (out.is_new) {
-    config = {options.type, options.location, "", random_id(), config.late_claim, config.check_interval};
+    config = {type.id, options.location, "", random_id(), config.late_claim, config.check_interval};
   } else {
     const auto installed = read_local_files(root);
     // A node that has missed a move has the credentials of another store.
@@ -104,19 +114,19 @@ Result<Candidate> read_candidate(const io::Root& root, const config::ClusterConf
   }
   if (!options.region.empty()) config.region = options.region;
   config.late_claim = parse_bool(options.late_claim).value_or(config.late_claim);
-  const bool is_s3 = config.type == "s3";
-  if (is_s3 && config.region.empty()) return fail(ErrorKind::invalid, text::region_invalid());
-  const auto* option = is_s3 ? "--key-file" : "--sas-file";
-  auto read = read_option_file(option, is_s3 ? options.key_file : options.sas_file, out.credentials);
+  if (type.needs_region && config.region.empty()) return fail(ErrorKind::invalid, text::region_invalid());
+  const std::string option(type.credentials_option);
+  const auto* path = credentials_path(options, type);
+  auto read = path != nullptr ? read_option_file(option, *path, out.credentials) : Status();
   if (read) read = read_option_file("--ca-file", options.ca_file, out.ca);
   if (!read) return pass(read.error());
-  if (config.type == "directory") return out;
+  if (path == nullptr) return out;
   if (out.credentials.empty()) return fail(ErrorKind::invalid, text::credentials_missing(option));
   if (!witness::check_location(out.credentials, config.location))
     return fail(ErrorKind::invalid, text::file_of_other_store(option));
-  const auto credentials = credentials_to_install(out.credentials, is_s3);
+  const auto credentials = witness::read_credentials(type.credentials, out.credentials);
   if (!credentials) return in_context(credentials.error(), option);
-  out.credentials = witness::with_location(*credentials, config.location);
+  out.credentials = witness::with_location(credentials->text, config.location);
   return out;
 }
 

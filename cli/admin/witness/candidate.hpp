@@ -6,6 +6,7 @@
 
 #include "cli/support/options.hpp"
 #include "common/config/cluster_config.hpp"
+#include "common/config/witness_stores.hpp"
 #include "common/io/root.hpp"
 
 namespace relevo::cli::witness_admin {
@@ -20,6 +21,11 @@ struct WitnessOptions {
 [[nodiscard]] std::vector<Option> with_witness_options(std::vector<Option> options);
 /// Returns the values of those options.
 [[nodiscard]] WitnessOptions options_of(const Arguments& args, const std::string& type, const std::string& location);
+
+/// Returns the member of `options` that names the file with the credentials of a store, or null if it needs none.
+[[nodiscard]] std::string* credentials_path(WitnessOptions& options, const config::StoreType& type);
+/// Returns the error for a type of store that the table does not have.
+[[nodiscard]] UserMessage unknown_type();
 
 /// A witness that has not been tested yet.
 struct Candidate {

@@ -1,8 +1,10 @@
 // One node's part of the tests of a store. It can reach only the objects in the folder `setup-test`.
 #include <algorithm>
 
+#include "cli/admin/witness/candidate.hpp"
 #include "cli/admin/witness/store_test.hpp"
 #include "cli/supervisor/preflight.hpp"
+#include "common/config/witness_stores.hpp"
 #include "common/io/loop.hpp"
 #include "common/message/codes/hostd.hpp"
 #include "common/message/codes/witness_command.hpp"
@@ -157,15 +159,19 @@ class TestSteps {
 }  // namespace
 
 NodeAnswer run_test_step(const io::Root& root, const NodeRequest& request) {
-  witness::Store store{{request.type, request.location, request.region, request.run},
-                       witness::StoreFiles{request.credentials, request.ca},
-                       true};
+  witness::Store store;
   // The installed credentials are sent only to the configured store.
   if (request.type.empty()) {
     const auto config = supervisor::check_config(root);
     const auto configured = config ? config->quorum.device.witness : std::nullopt;
     if (!configured) return {.problem = msg::witness_command::not_configured()};
     store = {*configured};
+  } else if (const auto* type = config::find_store_type(request.type)) {
+    store = {{type->id, request.location, request.region, request.run},
+             witness::StoreFiles{request.credentials, request.ca},
+             true};
+  } else {
+    return {.problem = unknown_type()};
   }
   NodeAnswer answer;
   if (const auto done = TestSteps(root, std::move(store), request).run(answer); !done)

@@ -12,6 +12,7 @@
 #include "cli/support/output.hpp"
 #include "cli/support/prompt.hpp"
 #include "common/base/text.hpp"
+#include "common/config/witness_stores.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/cloud.hpp"
 #include "common/message/codes/doctor.hpp"
@@ -451,17 +452,18 @@ Status collect_witness(const io::Root& root, const Situation& situation, witness
                        SetupPlan& plan) {
   const auto& existing = situation.config.quorum.device.witness;
   Questions questions;
-  const auto complete = [&](std::string& value, bool is_needed, const char* subject, const char* option) {
-    if (is_needed && value.empty() && !existing) value = questions.ask_for(subject, option);
+  const auto complete = [&](std::string& value, const std::string& subject, const std::string& option) {
+    if (value.empty() && !existing) value = questions.ask_for(subject, option);
   };
   const bool is_from_menu = options.type.empty();
-  complete(options.type, true, "Type of the witness (s3, azure or directory)", "--witness TYPE");
-  const bool is_s3 = options.type == "s3", is_azure = options.type == "azure";
-  complete(options.location, is_s3 || is_azure, "URL of the bucket or container", "URL");
-  complete(options.location, options.type == "directory", "Directory on the NFS or SMB share", "PATH");
-  complete(options.region, is_s3, "Region of the bucket", "--region REGION");
-  complete(options.key_file, is_s3, "File with the access key", "--key-file FILE");
-  complete(options.sas_file, is_azure, "File with the SAS token", "--sas-file FILE");
+  complete(options.type, fmt::format("Type of the witness ({})", config::list_store_types("{}", ", ", " or ")),
+           "--witness TYPE");
+  if (const auto* type = config::find_store_type(options.type)) {
+    complete(options.location, std::string(type->location_prompt), type->operand());
+    if (type->needs_region) complete(options.region, "Region of the bucket", "--region REGION");
+    if (auto* path = witness_admin::credentials_path(options, *type))
+      complete(*path, std::string(type->credentials_prompt), fmt::format("{} FILE", type->credentials_option));
+  }
   if (auto answered = questions.check_complete(); !answered) return answered;
   if (is_from_menu && options.location.starts_with("https:"))
     options.ca_file = trim(prompt_line("File with the CA certificate (empty to use those of the system): ", false));

@@ -9,6 +9,7 @@
 #include "cli/supervisor/ring.hpp"
 #include "cli/support/interrupt.hpp"
 #include "cli/support/output.hpp"
+#include "common/config/witness_stores.hpp"
 #include "common/message/codes/witness_command.hpp"
 
 namespace relevo::cli::quorum {
@@ -86,10 +87,11 @@ int witness_remove(const Arguments& args) {
 }
 
 CommandTable witness_commands() {
+  static const auto add_syntax = fmt::format("[{}] [OPTION...]", config::list_store_types("{} {}", " | ", " | "));
   return {
       Command(
           "add", "Test a bucket or a file share, and use it as the third vote", witness_add,
-          Usage("[s3 URL | azure URL | directory PATH] [OPTION...]", 0, 2,
+          Usage(add_syntax, 0, 2,
                 "Test a bucket or a file share from both nodes, and use it as the third vote of a two-node cluster.\n"
                 "Nothing changes unless all tests pass. Run the command again to change a setting or the credentials.\n"
                 "Warning: a store with a cache or an asynchronous replica can give its vote to both nodes.\n\n"

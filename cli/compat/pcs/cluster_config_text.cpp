@@ -12,6 +12,7 @@
 #include "common/base/text.hpp"
 #include "common/config/edit/editor.hpp"
 #include "common/config/edit/node_list.hpp"
+#include "common/config/witness_stores.hpp"
 #include "common/witness/credentials.hpp"
 
 namespace relevo::cli::pcs {
@@ -145,9 +146,11 @@ std::string witness_add_command(const Settings& options, bool has_ca) {
   const auto type = options.value("type", "");
   std::vector<std::string> lines{
       fmt::format("pcs quorum witness add {} {}", shell_quote(type), shell_quote(options.value("location", "")))};
-  if (type == "s3") lines.push_back("--region " + shell_quote(options.value("region", "")));
-  if (type != "directory")
-    lines.push_back(fmt::format("--{}-file /etc/relevo/{}", type == "s3" ? "key" : "sas", witness::credentials_file));
+  if (const auto* store = config::find_store_type(type)) {
+    if (store->needs_region) lines.push_back("--region " + shell_quote(options.value("region", "")));
+    if (!store->credentials_option.empty())
+      lines.push_back(fmt::format("{} /etc/relevo/{}", store->credentials_option, witness::credentials_file));
+  }
   if (has_ca) lines.push_back(fmt::format("--ca-file /etc/relevo/{}", witness::ca_file));
   if (options.contains("late_claim")) lines.push_back("--late-claim " + shell_quote(options.value("late_claim", "")));
   return join(lines, " \\\n  ");

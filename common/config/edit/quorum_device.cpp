@@ -6,6 +6,7 @@
 
 #include "common/base/text.hpp"
 #include "common/config/edit/editor.hpp"
+#include "common/config/witness_stores.hpp"
 #include "common/message/codes/quorum_command.hpp"
 
 namespace relevo::config {
@@ -68,7 +69,7 @@ Result<AddedDevice> add_device(std::string_view text, std::string_view file, con
 }
 
 Result<AddedDevice> set_witness(std::string_view text, std::string_view file, const WitnessConfig& witness) {
-  NamedValues values{{"type", witness.type},
+  NamedValues values{{"type", std::string(store_type(witness).name)},
                      {"location", witness.location},
                      {"region", witness.region},
                      {"id", witness.id},

@@ -1,6 +1,7 @@
 // The credential files, the signature and the replies of the witness's stores. The system tests use real servers.
 #include <catch2/catch.hpp>
 
+#include "common/config/witness_stores.hpp"
 #include "common/message/codes/witness_store.hpp"
 #include "membership/witnessd/directory.hpp"
 #include "membership/witnessd/reply.hpp"
@@ -85,7 +86,7 @@ TEST_CASE("During a move, each store gets its own files") {
 }
 
 TEST_CASE("Only a missing object counts as missing, and an error does not repeat the reply") {
-  const Job job{{{"s3", "https://host/bucket", "here"}}, {}};
+  const Job job{{{config::StoreId::s3, "https://host/bucket", "here"}}, {}};
   CHECK(interpret(job, {404, {}, "<Code>NoSuchKey</Code>"}).kind == Answer::Kind::missing);
   CHECK(interpret(job, {404, {}, "<Code>NoSuchBucket</Code>"}).error.is(msg::witness_store::no_bucket));
   CHECK(interpret(job, {301, {{"x-amz-bucket-region", "there"}}, ""}).error ==
@@ -100,3 +101,16 @@ TEST_CASE("A local directory and a name outside the location are refused") {
 }
 
 }  // namespace relevo::witness
+
+TEST_CASE("witness store: a job names its store as cluster.conf does, and an unknown name is refused") {
+  for (const auto& type : relevo::config::store_types()) {
+    auto packet = encode(relevo::witness::Job{{{type.id, "here"}}, {.name = "folder/object"}});
+    CHECK(relevo::witness::decode_job(packet).value().store.config.type == type.id);
+    CHECK(relevo::config::find_store_type(type.name) == &type);
+    CHECK(type.credentials_option.empty() == (type.credentials == relevo::config::CredentialFormat::none));
+    const auto name = std::search(packet.begin(), packet.end(), type.name.begin(), type.name.end());
+    REQUIRE(name != packet.end());
+    *name = 'x';
+    CHECK_FALSE(relevo::witness::decode_job(packet));
+  }
+}
