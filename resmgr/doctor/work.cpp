@@ -174,7 +174,7 @@ std::vector<ResourceCheck> plan_resource_checks(const ClusterState& cluster, Nod
     check.is_invalid_elsewhere = invalid_elsewhere.contains(check.key);
     const auto instance = instance_on(cluster, index, node);
     check.instance = cluster.instances[instance].history_name;
-    if (check.may_validate) check.agent_variables = agent_variables(cluster, instance, node, "validate-all");
+    check.agent_variables = agent_variables(cluster, instance, node, "validate-all");
     check.parameters = meta_variables(cluster, index, node);
     for (const auto& [name, value] : parameters(cluster, resource.instances[0], node)) {
       check.parameters.emplace(name, value);
