@@ -5,6 +5,7 @@
 #include "common/message/codes/change.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/access/authorize.hpp"
+#include "resmgr/cib/apply_records.hpp"
 #include "resmgr/cib/patch.hpp"
 #include "resmgr/events/log/configuration_summary.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
@@ -73,6 +74,14 @@ Result<cib::Document> result_of(const cib::Document& document, const std::vector
   return std::move(applied->document);
 }
 
+/// Omits the owners of temporary settings. They are hidden from the user, and the resource manager maintains them.
+std::string digest_without_owners(const cib::Document& document) {
+  const auto copy = document.clone();
+  auto properties = copy.section("crm_config");
+  properties.remove_child(xml::child(properties, "cluster_property_set", cib::temporary_records_id));
+  return events::configuration_digest(copy);
+}
+
 }  // namespace
 
 std::vector<events::Entry> readable_history(const cib::Document& document, const Policy& policy,
@@ -102,7 +111,7 @@ Result<events::Undo> plan_undo_for(const cib::Document& document, const Policy& 
   if (!allowed) return denied();
   // The results differ if the last change affected a hidden element. Reverting only the rest would be a partial undo.
   const auto reached = result_of(document, allowed->operations);
-  if (!reached || events::configuration_digest(*reached) != events::configuration_digest(*wanted)) return denied();
+  if (!reached || digest_without_owners(*reached) != digest_without_owners(*wanted)) return denied();
   const auto view = view_of(document, policy);
   undo->deletes = events::deleted_objects(view, wanted_view);
   if (!policy.hides_nothing(document.root())) {

@@ -208,8 +208,10 @@ Status Clients::forward(const ReceivedRequest& request, const Caller& caller) {
   auto* apply = std::get_if<controller::ApplyRequest>(&*parsed);
   auto intent =
       apply != nullptr ? temporary::take_intent(controller_.document(), apply->change.operations) : temporary::Intent{};
-  if (caller.policy)
+  if (caller.policy) {
     if (auto allowed = authorize_request(controller_, *caller.policy, *parsed); !allowed) return allowed;
+    temporary::restrict_intent(intent, controller_.document(), *caller.policy);
+  }
   const auto id = request.connection;
   if (apply != nullptr) temporary_settings_.add_records(apply->change, std::move(intent), process_of(id));
   if (std::holds_alternative<controller::SubscribeRequest>(*parsed)) {

@@ -18,6 +18,7 @@ constexpr controller::ConnectionId temporary_settings_connection(UINT64_MAX - 4)
 constexpr auto owner_poll_interval = std::chrono::milliseconds(500);
 /// Another resource can keep the cluster busy without end. That must not keep the ban of a move in place.
 constexpr auto longest_wait_for_move = std::chrono::minutes(5);
+constexpr std::size_t remembered_runs = 256;
 
 }  // namespace
 
@@ -37,7 +38,8 @@ temporary::Owner TemporarySettings::owner_for(pid_t sender, std::string node) co
 
 bool TemporarySettings::has_ended(const temporary::Owner& owner) const {
   const auto process = read_process(static_cast<pid_t>(owner.pid));
-  return !process || process->has_exited || process->start != owner.start || ended_runs_.contains(owner.token());
+  return !process || process->has_exited || process->start != owner.start ||
+         std::ranges::count(ended_runs_, owner.token()) != 0;
 }
 
 void TemporarySettings::add_records(cib::Change& change, temporary::Intent intent, pid_t sender) const {
@@ -55,10 +57,9 @@ void TemporarySettings::add_records(cib::Change& change, temporary::Intent inten
 void TemporarySettings::end_run(pid_t sender, std::uint64_t run) {
   auto owner = owner_for(sender, {});
   owner.run = run;
-  // Any client can send the request, so only the tokens of present owners are kept.
-  const auto settings = temporary::settings_in_force(controller_.document());
-  if (std::ranges::any_of(settings, [&](const auto& one) { return one.record.owner.token() == owner.token(); }))
-    ended_runs_.insert(owner.token());
+  // The record can arrive later, after a commit that has timed out.
+  ended_runs_.push_back(owner.token());
+  if (ended_runs_.size() > remembered_runs) ended_runs_.pop_front();
 }
 
 void TemporarySettings::observe(const controller::Output& output) {
@@ -80,10 +81,7 @@ void TemporarySettings::observe(const controller::Output& output) {
 
 void TemporarySettings::schedule() {
   is_scheduled_ = has_report_ || temporary::has_records(controller_.document());
-  if (is_scheduled_)
-    timer_.after(owner_poll_interval, [this] { evaluate(); });
-  else
-    ended_runs_.clear();
+  if (is_scheduled_) timer_.after(owner_poll_interval, [this] { evaluate(); });
 }
 
 void TemporarySettings::evaluate() {

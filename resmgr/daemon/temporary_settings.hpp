@@ -4,9 +4,9 @@
 
 #include <sys/types.h>
 
+#include <deque>
 #include <functional>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -54,7 +54,7 @@ class TemporarySettings {
   std::string boot_;
   bool is_scheduled_ = false;
   bool has_report_ = false;                 ///< this node's attribute has a value, which must be removed in the end
-  std::set<std::string> ended_runs_;        ///< the tokens from end_run()
+  std::deque<std::string> ended_runs_;      ///< the latest tokens from end_run()
   std::optional<Instant> moves_wait_from_;  ///< since when an abandoned move has waited for an idle cluster
   std::optional<std::uint64_t> cleanup_request_;
   std::vector<UserMessage> cleanup_events_;

@@ -7,6 +7,7 @@
 
 #include "common/message/codes/attribute_set.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/temporary/claim.hpp"
 
 namespace relevo::edit {
 
@@ -48,6 +49,7 @@ void update_values(const Draft& draft, pugi::xml_node owner, const char* tag, co
       update_block(draft, owner, tag, {{name, value}});
     else
       for (const auto& pair : pairs_to_remove(owner, tag, {name}, change)) pair.parent().remove_child(pair);
+    if (name == "target-role") change.add(temporary::keep_stopped(draft.document(), {owner.attribute("id").value()}));
   }
 }
 

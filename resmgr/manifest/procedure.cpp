@@ -92,7 +92,7 @@ Step ApplyProcedure::send(Phase phase, const cib::Document& current, const cib::
   if (!options_.rollback_after) {
     step.edit.operations = {replace_configuration(result)};
     if (!is_main_step)
-      step.edit.operations = temporary::with_claim(std::move(step.edit.operations), {temporary::Purpose::deletion});
+      step.edit.operations = temporary::with_claim(std::move(step.edit.operations), {temporary::Purpose::apply});
     return step;
   }
   // The current second is partly over, so it does not count.

@@ -1,2 +1,2 @@
 relevo_library(resmgr_temporary PURE DEPS relevo_common_base relevo_common_xml relevo_resmgr_cib
-  relevo_resmgr_cib_attributes relevo_resmgr_model)
+  relevo_resmgr_cib_acl relevo_resmgr_cib_attributes relevo_resmgr_model)

@@ -39,11 +39,19 @@ RecordsById claimed_records(const cib::Document& before, const cib::Document& af
   const auto old_elements = ownable_elements(before), new_elements = ownable_elements(after);
   RecordsById claimed;
   for (const auto& [id, element] : new_elements) {
+    if (!id.ends_with(intent.claim->id_suffix)) continue;
     const auto old = old_elements.contains(id) ? old_elements.at(id) : pugi::xml_node();
     const auto earlier = known.find(id);
-    // An unchanged setting passes to the new owner only if it is temporary already. Otherwise it is the
-    // administrator's.
-    if (old && xml::equal(old, element) && (earlier == known.end() || !intent.written_ids.contains(id))) continue;
+    if (old && xml::equal(old, element)) {
+      // An unchanged setting passes to the new owner only if it is temporary already. Otherwise it is the
+      // administrator's.
+      if (earlier == known.end() || !intent.written_ids.contains(id)) continue;
+      // The end of another command must not end maintenance mode or the standby of an update.
+      if (earlier->second.purpose != blank.purpose) {
+        claimed.insert(*earlier);
+        continue;
+      }
+    }
     auto record = blank;
     record.element_id = id;
     record.current = recorded_text(element);
@@ -70,6 +78,13 @@ Intent take_intent(const cib::Document& document, std::vector<cib::Operation>& o
   if (has_records(document))
     for (const auto& operation : operations) add_written_ids(operation, intent.written_ids);
   return intent;
+}
+
+void restrict_intent(Intent& intent, const cib::Document& document, const cib::acl::Policy& policy) {
+  if (intent.written_ids.empty()) return;
+  const auto rights = policy.evaluate(document.root());
+  for (const auto& [record, element] : settings_in_force(document))
+    if (!cib::acl::may_write(rights, element)) intent.written_ids.erase(record.element_id);
 }
 
 std::vector<cib::Operation> record_operations(const cib::Document& document, const cib::Change& change,

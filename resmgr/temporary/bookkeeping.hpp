@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "resmgr/cib/acl/policy.hpp"
 #include "resmgr/model/fence.hpp"
 #include "resmgr/temporary/record.hpp"
 
@@ -22,6 +23,8 @@ struct Intent {
 
 /// Removes the claim from the operations, and returns their intent.
 [[nodiscard]] Intent take_intent(const cib::Document& document, std::vector<cib::Operation>& operations);
+/// Drops the settings that the client may not write. The ACL check allows a write that changes nothing.
+void restrict_intent(Intent& intent, const cib::Document& document, const cib::acl::Policy& policy);
 
 /// Returns the operations to append to `change`. There are none if the change does not apply to `document`.
 ///

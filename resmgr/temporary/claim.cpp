@@ -1,4 +1,5 @@
-// A claim removes an element that cannot exist: `<relevo-claim purpose="NUMBER" service="NAME" run="NUMBER"/>`.
+// A claim removes an element that cannot exist: `<relevo-claim purpose="NUMBER" service="NAME" ids="SUFFIX"
+// run="NUMBER"/>`.
 #include "resmgr/temporary/claim.hpp"
 
 #include <algorithm>
@@ -24,7 +25,7 @@ bool is_claim(const cib::Operation& operation) {
 
 std::optional<Purpose> parse_purpose(std::string_view number) {
   const auto value = parse_uint(number);
-  if (!value || *value > static_cast<std::uint64_t>(Purpose::renewal)) return std::nullopt;
+  if (!value || *value > static_cast<std::uint64_t>(Purpose::apply)) return std::nullopt;
   return static_cast<Purpose>(*value);
 }
 
@@ -32,8 +33,9 @@ std::vector<cib::Operation> with_claim(std::vector<cib::Operation> operations, c
   if (operations.empty()) return operations;
   operations.push_back({.verb = cib::Verb::remove,
                         .target = "crm_config",
-                        .xml = fmt::format(R"({}purpose="{}" service="{}" run="{}"/>)", claim_start,
-                                           static_cast<int>(claim.purpose), xml::escape(claim.service), claim.run),
+                        .xml = fmt::format(R"({}purpose="{}" service="{}" ids="{}" run="{}"/>)", claim_start,
+                                           static_cast<int>(claim.purpose), xml::escape(claim.service),
+                                           xml::escape(claim.id_suffix), claim.run),
                         .if_exists = true});
   return operations;
 }
@@ -49,7 +51,7 @@ std::optional<Claim> take_claim(std::vector<cib::Operation>& operations) {
   if (!purpose) return std::nullopt;
   // The status shows the name inside a command that root may copy, so it must be one plain word.
   return Claim{*purpose, attributes::id_part(xml::attribute_or(element, "service")),
-               element.attribute("run").as_ullong()};
+               std::string(xml::attribute_or(element, "ids")), element.attribute("run").as_ullong()};
 }
 
 std::vector<cib::Operation> keep_stopped(const cib::Document& document, const std::vector<std::string>& resources) {

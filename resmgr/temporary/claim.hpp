@@ -25,6 +25,7 @@ enum class Purpose : std::uint8_t {
   service_update,
   cluster_update,
   renewal,
+  apply,
 };
 
 /// Returns the purpose with this number, if this release knows it.
@@ -33,8 +34,9 @@ enum class Purpose : std::uint8_t {
 /// States that the sender of a change owns the standby, bans, target roles and maintenance mode that it sets.
 struct Claim {
   Purpose purpose = Purpose::restart;
-  std::string service{};  ///< for the purposes that concern a service
-  std::uint64_t run = 0;  ///< distinguishes the procedures of one process, which relevo-hostd needs
+  std::string service{};    ///< for the purposes that concern a service
+  std::string id_suffix{};  ///< selects the temporary elements of a change that also makes lasting ones
+  std::uint64_t run = 0;    ///< distinguishes the procedures of one process, which relevo-hostd needs
 };
 
 /// Returns the operations with the claim at their end. An empty list stays empty.

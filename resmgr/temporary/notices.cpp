@@ -33,6 +33,11 @@ UserMessage settings_text(const Holding& holding) {
       parts.push_back(wording::maintenance_mode());
     else
       parts.push_back(wording::attribute(name, xml::attribute_or(element, "value"), subject_of(element)));
+    for (const auto& text : record.replaced) {
+      pugi::xml_document replaced;
+      replaced.load_string(text.c_str());
+      parts.push_back(wording::replaced_constraint(xml::attribute_or(replaced.first_child(), "id")));
+    }
   }
   return join_messages(parts, ", ");
 }
@@ -40,7 +45,8 @@ UserMessage settings_text(const Holding& holding) {
 UserMessage purpose_text(Purpose purpose) {
   const std::array texts{&wording::restart,        &wording::move,           &wording::drill,
                          &wording::fencing_test,   &wording::deletion,       &wording::service_removal,
-                         &wording::service_update, &wording::cluster_update, &wording::renewal};
+                         &wording::service_update, &wording::cluster_update, &wording::renewal,
+                         &wording::apply};
   return (*texts.at(static_cast<std::size_t>(purpose)))();
 }
 
@@ -68,6 +74,9 @@ std::string pair_revert_command(const Setting& setting) {
 }  // namespace
 
 std::string revert_command(const Holding& holding) {
+  // The node may be running resources without its daemons. Without maintenance mode, it could be fenced for that.
+  if (holding.purpose == Purpose::renewal && holding.fate == Fate::absent)
+    return "relevo cluster start " + holding.owner.node;
   if (holding.purpose == Purpose::service_update) return "relevo service update " + holding.service;
   if (!holding.service.empty()) return "relevo service start " + holding.service;
   std::vector<std::string> stopped, constraints;

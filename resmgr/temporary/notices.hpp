@@ -5,7 +5,7 @@
 
 namespace relevo::temporary {
 
-/// Returns the one command that reverts the settings.
+/// Returns the one command that reverts the settings, or that must precede their revert.
 [[nodiscard]] std::string revert_command(const Holding& holding);
 /// Returns the warning for the status, which names `command`. It is empty while the owner is running.
 [[nodiscard]] UserMessage status_warning(const Holding& holding, const std::string& command);

@@ -23,6 +23,7 @@ std::string report_word(const Owner& owner, Fate fate) {
 
 Fate fate_of(const cib::Document& document, const Record& record,
              const std::vector<attributes::PrivateAttribute>& reports, const std::vector<model::Fence>& fences) {
+  if (record.has_owner_ended) return Fate::ended;
   const auto& node = record.owner.node;
   for (const auto& report : reports)
     for (const auto fate : {Fate::ended, Fate::rebooted})
@@ -112,10 +113,15 @@ std::optional<Cleanup> next_cleanup(const cib::Document& document, const std::ve
     const bool is_due =
         holding.is_abandoned() && holding.is_revertible() && (may_end_moves || holding.purpose != Purpose::move);
     for (const auto& setting : holding.settings) {
-      if (is_due)
+      if (is_due) {
         add_revert(document, setting, operations);
-      else
-        kept.push_back(setting.record.element_id);
+        continue;
+      }
+      kept.push_back(setting.record.element_id);
+      // A node forgets its report when it leaves, and the process of relevo-hostd would then look like a running owner.
+      if (auto record = setting.record;
+          holding.fate == Fate::ended && record.owner.run != 0 && !std::exchange(record.has_owner_ended, true))
+        std::ranges::move(store_record(document, record), std::back_inserter(operations));
     }
     if (is_due) cleanup.events.push_back(revert_event(holding));
   }

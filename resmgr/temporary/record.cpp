@@ -49,6 +49,7 @@ std::string encode_record(const Record& record) {
   set("start", record.owner.start);
   set("run", record.owner.run);
   set("last-fence", record.last_fence);
+  set("ended", record.has_owner_ended);
   const auto add = [&](const char* name, const std::string& text) {
     if (!text.empty()) top.append_child(name).append_buffer(text.data(), text.size());
   };
@@ -72,6 +73,7 @@ std::optional<Record> decode_record(std::string_view text) {
                 number("last-fence"),
                 recorded_text(xml::first_element(top.child("current"))),
                 recorded_text(xml::first_element(top.child("previous")))};
+  record.has_owner_ended = top.attribute("ended").as_bool();
   for (const auto& one : top.children("replaced")) record.replaced.push_back(recorded_text(xml::first_element(one)));
   return record;
 }

@@ -35,6 +35,7 @@ struct Record {
   std::string current{};                ///< the XML that the owner has written
   std::string previous{};               ///< the XML before that; empty if the owner has created the element
   std::vector<std::string> replaced{};  ///< the XML of the constraints that the owner has deleted in its favor
+  bool has_owner_ended = false;         ///< outlasts the report of the owner's node
 };
 
 /// A record whose setting nobody has changed.

@@ -115,7 +115,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "resmgr/unit_guard/watch": [*SCHEDULER, "resmgr/unit_guard"],
     "resmgr/fencer": [*SCHEDULER, OPERATION],
     "resmgr/manifest/state": SCHEDULER,
-    "resmgr/temporary": [*MODEL, "resmgr/cib/attributes"],
+    "resmgr/temporary": [*MODEL, "resmgr/cib/acl", "resmgr/cib/attributes"],
     "resmgr/transition": [*PURE_COMMON, "resmgr/model", PLAN, "resmgr/scheduler/plan_lookup.hpp"],
     "resmgr/assignment": PURE_COMMON,
     "resmgr/assignment/hook": [*COMMON, "resmgr/assignment", "resmgr/model", "resmgr/secrets", "resmgr/executor/outcome.hpp"],

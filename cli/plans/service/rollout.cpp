@@ -127,16 +127,21 @@ Step Rollout::commit(const procedure::Observation& state) {
     for (const auto& [node, ids] : failed_resources(state, phase.resources))
       cleanups_[node] = {.action = NodeAction::cleanup, .resources = ids};
   stage_ = Stage::committing;
-  if (phase.kind == Phase::Kind::stop)
-    *operations =
-        temporary::with_claim(std::move(*operations), {temporary::Purpose::service_update, current_.definition.name});
+  // The trial also makes most of the lasting changes.
+  if (phase.kind != Phase::Kind::final)
+    *operations = temporary::with_claim(
+        std::move(*operations),
+        {temporary::Purpose::service_update, (phase.kind == Phase::Kind::trial ? wanted_ : current_).definition.name,
+         phase.kind == Phase::Kind::trial ? temporary_set_suffix : ""});
   return commit_step_for(std::move(*operations));
 }
 
 Step Rollout::after_commit(const procedure::Observation& state, const Outcome& outcome, Names& inverses) {
-  if (outcome.has_timed_out() && expected_ &&
-      !cib::difference(expected_->configuration(), state.document().configuration(), false).value_or("").empty())
-    return failure_step(outcome.error);
+  // The other sections also have the owners that the resource manager has recorded.
+  for (const auto* name : {"resources", "constraints"})
+    if (outcome.has_timed_out() && expected_ &&
+        !cib::difference(expected_->section(name), state.document().section(name), false).value_or("").empty())
+      return failure_step(outcome.error);
   expected_.reset();
   if (should_retry(outcome, conflicts_)) return commit(state);
   if (!outcome.has_succeeded() && !outcome.has_timed_out()) return failure_step(outcome.cause());

@@ -6,6 +6,7 @@
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/edit/enable_manage.hpp"
 #include "resmgr/edit/move_constraints.hpp"
+#include "resmgr/edit/update.hpp"
 #include "resmgr/procedure/deletion.hpp"
 #include "resmgr/procedure/move.hpp"
 #include "resmgr/procedure/restart.hpp"
@@ -22,11 +23,12 @@ struct OwnedRun : test::ProcedureRun {
 
   void send(procedure::Operations operations, std::int64_t pid = 7) {
     cib::Change sent{std::move(operations), "", "", "", now.at};
-    const auto intent = take_intent(document, sent.operations);
+    auto intent = take_intent(document, sent.operations);
     if (const auto policy = cib::acl::Policy::for_user(document, {user})) {
       auto allowed = acls::authorize_change(document, *policy, sent);
       REQUIRE(allowed);
       sent = std::move(*allowed);
+      restrict_intent(intent, document, *policy);
     }
     for (auto& operation : record_operations(document, sent, intent, {"n2", "boot-1", pid, 100}, fences))
       sent.operations.push_back(std::move(operation));
@@ -129,6 +131,9 @@ TEST_CASE("owners: a setting that the administrator changes or sets again is kep
     run.send({{cib::Verb::replace, "resources", text.replace(text.find("Started"), 7, "Stopped")}});
   }
   SECTION("by the same value") { set_role("Stopped"); }
+  SECTION("by 'resource meta'") {
+    run.send(edit::update_meta({run.document}, "web", {{"target-role", "Stopped"}}).operations, 8);
+  }
   SECTION("by 'resource disable'") { run.send(edit::disable({run.document}, {"web"}).operations, 8); }
   CHECK_FALSE(has_records(run.document));
   CHECK(run.role_of("web") == "Stopped");
@@ -198,11 +203,43 @@ TEST_CASE("owners: the cluster never ends a deletion's stop, maintenance mode or
     run.send(with_claim(edit::disable({run.document}, {"web"}).operations, {Purpose::service_removal, "a'; b"}));
     command = "relevo service start a...b";
   }
+  procedure::Operations again;
+  for (const auto& setting : settings_in_force(run.document))
+    again.push_back({cib::Verb::modify, "configuration", setting.record.current});
+  run.send(with_claim(again, {Purpose::restart}), 8);
   run.report("boot-1", true);
   CHECK_FALSE(run.clean_up());
   REQUIRE(run.holdings().size() == 1);
   CHECK(status_warning(run.holdings().front(), "").is(msg::temporary::abandoned));
   CHECK(revert_command(run.holdings().front()) == command);
+}
+
+TEST_CASE("owners: the end of a procedure in relevo-hostd outlasts the report of its node", "[temporary]") {
+  OwnedRun run(procedure::restart("web"));
+  run.send(with_claim(edit::disable({run.document}, {"web"}).operations, {.purpose = Purpose::deletion, .run = 3}));
+  run.report("boot-1", true);
+  CHECK(run.clean_up());
+  attributes::clear_transient(run.document, "2");
+  CHECK(run.holdings().at(0).fate == Fate::ended);
+  CHECK_FALSE(run.clean_up());
+}
+
+TEST_CASE("owners: the node of an absent renewal must start before maintenance mode ends", "[temporary]") {
+  OwnedRun run(procedure::restart("web"));
+  run.send(with_claim(cib::edit::set_cluster_property(run.document, "maintenance-mode", "true"), {Purpose::renewal}));
+  run.lose_node();
+  CHECK(revert_command(run.holdings().at(0)) == "relevo cluster start n2");
+}
+
+TEST_CASE("owners: a claim with a suffix leaves the other constraints of its change alone", "[temporary]") {
+  OwnedRun run(procedure::restart("web"));
+  const auto location = [](const char* id) -> cib::Operation {
+    return {cib::Verb::create, "constraints",
+            fmt::format(R"(<rsc_location id="{}" rsc="web" node="n1" score="1"/>)", id)};
+  };
+  run.send(with_claim({location("lasting"), location("first-start")}, {Purpose::service_update, "web", "-start"}));
+  REQUIRE(run.holdings().at(0).settings.size() == 1);
+  CHECK(run.holdings().at(0).settings.front().record.element_id == "first-start");
 }
 
 TEST_CASE("owners: a claim does not take a standby of the administrator", "[temporary]") {
@@ -230,16 +267,22 @@ TEST_CASE("owners: a transient standby is reverted, and its record goes with its
   CHECK_FALSE(has_records(run.document));
 }
 
-TEST_CASE("owners: a user who may only set target-role owns it", "[temporary]") {
+TEST_CASE("owners: a user who may only set target-role owns it, and one who may only read cannot take it",
+          "[temporary]") {
   OwnedRun run(procedure::restart("web"));
   run.change(cib::edit::set_cluster_property(run.document, "enable-acl", "true"));
   run.change({{cib::Verb::create, "configuration", R"(<acls><acl_role id="r">
       <acl_permission id="r1" kind="read" xpath="/cib"/>
       <acl_permission id="r2" kind="write" xpath="//nvpair[@name='target-role']"/></acl_role>
-      <acl_target id="operator"><role id="r"/></acl_target></acls>)"}});
+      <acl_role id="v"><acl_permission id="v1" kind="read" xpath="/cib"/></acl_role>
+      <acl_target id="operator"><role id="r"/></acl_target><acl_target id="viewer"><role id="v"/></acl_target></acls>)"}});
   run.user = "operator";
   run.begin();
-  CHECK(run.holdings().size() == 1);
+  run.user = "viewer";
+  run.send(edit::disable({run.document}, {"web"}).operations, 8);
+  run.send(with_claim(edit::disable({run.document}, {"web"}).operations, {Purpose::restart}), 8);
+  CHECK(run.holdings().at(0).owner.pid == 7);
+  run.user = "operator";
   run.send(cib::edit::unset_meta_attribute(run.document, "web", "target-role"));
   CHECK_FALSE(has_records(run.document));
 }
