@@ -9,6 +9,7 @@
 #include "cli/support/process.hpp"
 #include "common/base/mount_table.hpp"
 #include "common/base/text.hpp"
+#include "common/base/url.hpp"
 #include "common/config/witness_stores.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/witness_command.hpp"
@@ -19,11 +20,6 @@
 
 namespace relevo::cli::witness_admin {
 namespace {
-
-std::string host_of_url(const std::string& url) {
-  const auto rest = url.substr(std::min(url.find("//") + 2, url.size()));
-  return rest.starts_with('[') ? rest.substr(1, rest.find(']') - 1) : rest.substr(0, rest.find_first_of(":/"));
-}
 
 bool is_same_path(const std::filesystem::path& a, const std::filesystem::path& b) {
   return (a / "").lexically_normal() == (b / "").lexically_normal();
@@ -87,7 +83,7 @@ NodeAnswer describe_mount(const std::string& path, std::string_view mount_table,
 
 NodeAnswer find_server(const NodeRequest& store) {
   if (const auto* type = config::find_store_type(store.type); type == nullptr || type->has_url)
-    return {.server = host_of_url(store.location)};
+    return {.server = std::string(split_url(store.location).host)};
   std::error_code error;
   // Opening the directory triggers an automount.
   const std::filesystem::directory_iterator opened(store.location, error);
