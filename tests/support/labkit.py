@@ -242,11 +242,15 @@ class Ownership:
         self.lab, self.address, self.events, self.lock = lab, address, [], threading.Lock()
         self.watcher = None
 
+    def nodes_by_id(self) -> dict[str, str]:
+        """Returns the node for each ID that the namespace of the switch has for a host's namespace."""
+        ids = dict(re.findall(r"(\S+) \(id: (\d+)\)", run("ip", "-n", f"{self.lab.name}-net", "netns", "list", check=False).stdout))
+        return {ids[name]: node for node in self.lab.nodes() if (name := f"{self.lab.name}-{node}") in ids}
+
     def __enter__(self):
-        ip = ["ip", "-n", f"{self.lab.name}-net"]  # the namespace of the switch, which has an ID for each host's namespace
-        ids = dict(re.findall(r"(\S+) \(id: (\d+)\)", run(*ip, "netns", "list").stdout))
-        nodes = {ids[f"{self.lab.name}-{node}"]: node for node in self.lab.nodes()}
-        self.watcher = subprocess.Popen([*ip, "-o", "monitor", "address", "all-nsid"], stdout=subprocess.PIPE, text=True, bufsize=1)
+        nodes = self.nodes_by_id()
+        assert len(nodes) == len(self.lab.nodes()), f"only these nodes have a namespace: {nodes}"
+        self.watcher = subprocess.Popen(["ip", "-n", f"{self.lab.name}-net", "-o", "monitor", "address", "all-nsid"], stdout=subprocess.PIPE, text=True, bufsize=1)
         threading.Thread(target=self.read, args=(nodes,), daemon=True).start()
         time.sleep(0.2)
         with self.lock:
@@ -257,7 +261,11 @@ class Ownership:
     def read(self, nodes):
         for line in self.watcher.stdout:
             found = re.match(r"\[nsid (\d+)\] *(Deleted)?", line)
-            if found and found[1] in nodes and f"inet {self.address}/" in line:
+            if not found or f"inet {self.address}/" not in line:
+                continue
+            if found[1] not in nodes:  # A node returns from a power cycle with a new ID.
+                nodes |= self.nodes_by_id()
+            if found[1] in nodes:
                 with self.lock:
                     self.events.append((time.monotonic(), nodes[found[1]], not found[2]))
 
