@@ -155,7 +155,7 @@ relevo constraint --output-format json
 """
 SERVICE_REFUSED = f"""
 relevo service add no-such-unit --vip {VIP}
-relevo service add app --vip {VIP} --tcp none
+relevo service add app --vip {VIP} --tcp many
 relevo service remove missing
 relevo vip check {VIP} 'no-such-kind x'
 relevo vip prefer {VIP} no-such-node

@@ -135,7 +135,8 @@ def open_service() -> None:
         expect([one["name"] for one in json.loads(listed)] == ["nginx"] and VIP in listed, "the service is listed with its address")
         shell("relevo service update nginx --add-check 'tcp 80'; relevo node standby nodo2.example.com --wait")
         expect(answer() == "nodo1" and serving() == ["nodo1"], "the service can be updated, and then fails over")
-        cib = ET.fromstring(shell("relevo service remove nginx >/dev/null; cibadmin -Q"))
+        shell("relevo service remove nginx")
+        cib = ET.fromstring(shell("cibadmin -Q"))
         expect({one.get("type") for one in cib.iter("primitive")} <= {"IPaddr2", "fence_relevo_lab"}, "its removal deletes the unit and both checks")
 
 
