@@ -34,9 +34,9 @@ const AttributeRow* find_attribute_row(AttributeKind kind, std::string_view name
       {meta, "relevo-service-parts", other_resources},  // It names addresses and constraints for that command.
       {meta, "relevo-start-alone", own_object},
       {meta, "relevo-takeover-check", own_object},
-      {meta, "relevo-trial-interval", root},  // A trial also starts the resources that this one needs.
-      {meta, "relevo-units", root},           // Every node disables these units, and the cluster starts them.
-      {meta, "relevo-vip-check", own_object},
+      {meta, "relevo-trial-interval", root},        // A trial also starts the resources that this one needs.
+      {meta, "relevo-units", root},                 // Every node disables these units, and the cluster starts them.
+      {meta, "relevo-vip-check", other_resources},  // `relevo vip check` on that address deletes what has this mark.
       {meta, "relevo-vip-incomplete", own_object},
       {meta, "#encoded-exit-reason", own_object},
       {meta, "#restart-parameters", own_object},

@@ -9,8 +9,6 @@ namespace relevo::cli::doctor {
 /// Adds the handlers of the operations that this command needs on each host.
 void add_handlers(hostd::Handlers& handlers);
 
-/// Returns the hidden command `relevo doctor-node`, which the helper of release 0.3.0 runs instead of those operations.
-[[nodiscard]] Command node_command();
 /// Returns the command `relevo doctor`.
 [[nodiscard]] Command command();
 
