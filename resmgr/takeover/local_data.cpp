@@ -35,7 +35,8 @@ std::string printable_path(std::string path) {
   for (std::size_t i = 0; i < path.size(); ++i) {
     const auto byte = [&](std::size_t at) { return static_cast<unsigned char>(path[at]); };
     if (byte(i) < 0x20 || byte(i) == 0x7f) path[i] = '?';
-    if (byte(i) == 0xc2 && i + 1 < path.size() && byte(i + 1) >= 0x80 && byte(i + 1) < 0xa0) path.replace(i, 2, "??");
+    if (byte(i) == 0xc2 && i + 1 < path.size() && byte(i + 1) >= 0x80 && byte(i + 1) < 0xa0)
+      path[i] = path[i + 1] = '?';
   }
   return model::replace_invalid_bytes(std::move(path));
 }
