@@ -103,6 +103,7 @@ int replace_checks(session::Session& session, const std::string& address, const 
   const bool is_for_service = !services.empty() && std::ranges::any_of(*checks, needs_service);
   if (is_for_service && services.size() > 1) {
     std::vector<std::string> names;
+    names.reserve(services.size());
     for (const auto& one : services) names.push_back(one.definition.name);
     return print_error({msg::health_check::vip_has_services(found->address, join(names, ", ")), ErrorKind::invalid});
   }
