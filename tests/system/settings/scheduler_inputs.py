@@ -32,6 +32,7 @@ CONFIGURATION_ELEMENTS = {
     "read_nodes.cpp": {"node", "c.element"},
     "absent_nodes.cpp": {"pair"},
     "distrust.cpp": {"element", "pair", "primitive"},
+    "evaluated.cpp": {"primitive", "resource"},
     "levels.cpp": {"level", "node"},
     "build_plan.cpp": {"e", "shortest->element"},
     **{name: {"*"} for name in ("read_constraints.cpp", "read_resources.cpp", "attribute_sets.cpp", "bundle_parameters.cpp")},
