@@ -14,6 +14,7 @@
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/secret.hpp"
 #include "resmgr/model/takeover_attribute.hpp"
+#include "resmgr/temporary/record.hpp"
 
 namespace relevo::acls {
 namespace {
@@ -133,6 +134,7 @@ cib::Document view_of(const cib::Document& document, const Policy& policy) {
   cib::complete(view.root());
   add_placeholders(view);
   mask_status(document, view, make_valid(view));
+  temporary::mark_temporary_stops(document, view);
   return view;
 }
 

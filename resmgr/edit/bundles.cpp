@@ -219,7 +219,7 @@ EditResult update_bundle(const EditContext& context, const std::string& id, cons
   if (const auto inner = bundle.child("primitive"); inner && was_reachable && !has_control_connection(bundle))
     change.add_forceable_error(context, msg::resource_edit::bundle_unreachable(xml::attribute_or(inner, "id"), id));
   update_values(draft, bundle, "meta_attributes", wanted.meta, change);
-  change.operations = draft.operations();
+  change.add(draft.operations());
   return change;
 }
 
@@ -242,7 +242,7 @@ EditResult reset_bundle(const EditContext& context, const std::string& id, const
   for (auto set : bundle.children("meta_attributes")) set.remove_children();
   write_bundle(draft, bundle, wanted);
   update_values(draft, bundle, "meta_attributes", wanted.meta, change);
-  change.operations = draft.operations();
+  change.add(draft.operations());
   return change;
 }
 

@@ -80,7 +80,10 @@ Step Procedure::begin(const cib::Document& document, LocalTime now) {
 }
 
 Step Procedure::after_temporary_commit(const cib::Document& document, LocalTime now, const Outcome& outcome) {
-  if (outcome.has_succeeded()) return issue(Step::Kind::wait, Step::Stage::temporary_edit);
+  if (outcome.has_succeeded()) {
+    temporary_->note_owned_roles(document);
+    return issue(Step::Kind::wait, Step::Stage::temporary_edit);
+  }
   if (outcome.kind == Outcome::Kind::conflict && conflicts_ < conflict_limit) return begin(document, now);
   if (!outcome.has_timed_out()) return failed_step(outcome.cause());
   // An edit that this CIB does not show can still be applied later.

@@ -13,6 +13,7 @@
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
+#include "resmgr/temporary/record.hpp"
 
 namespace relevo::procedure {
 namespace {
@@ -118,12 +119,21 @@ bool TemporaryEdit::is_unchanged(const cib::Document& current, const Constraint&
   });
 }
 
+void TemporaryEdit::note_owned_roles(const cib::Document& current) {
+  for (auto& role : roles_) role.was_owned = !temporary::temporary_stop(current, role.resource).empty();
+}
+
+bool TemporaryEdit::ChangedRole::is_permanent(const cib::Document& current) const {
+  return was_owned && has_stopped_role(current, resource) && !temporary::temporary_stop(current, resource);
+}
+
 Operations TemporaryEdit::removal(const cib::Document& current) const {
   Operations operations;
-  for (const auto& [resource, previous] : roles_) {
-    if (!has_stopped_role(current, resource)) continue;
-    for (auto& operation : previous ? cib::edit::set_meta_attribute(current, resource, target_role, *previous)
-                                    : cib::edit::unset_meta_attribute(current, resource, target_role))
+  for (const auto& role : roles_) {
+    if (!has_stopped_role(current, role.resource) || role.is_permanent(current)) continue;
+    for (auto& operation : role.previous
+                               ? cib::edit::set_meta_attribute(current, role.resource, target_role, *role.previous)
+                               : cib::edit::unset_meta_attribute(current, role.resource, target_role))
       operations.push_back(std::move(operation));
   }
   for (const auto& constraint : added_)
@@ -151,12 +161,19 @@ Status TemporaryEdit::check_roles_unchanged(const cib::Document& current) const 
   return {};
 }
 
+Status TemporaryEdit::check_roles_temporary(const cib::Document& current) const {
+  for (const auto& role : roles_)
+    if (role.is_permanent(current)) return fail(msg::procedure::role_changed(role.resource));
+  return {};
+}
+
 Error TemporaryEdit::with_remaining_settings(const Error& cause, bool is_certain) const {
   std::vector<UserMessage> settings;
   std::vector<std::string> commands;
-  for (const auto& [resource, previous] : roles_) {
-    settings.push_back(msg::procedure::temporary_role(resource));
-    commands.push_back(fmt::format("relevo resource meta {} target-role={}", resource, previous.value_or("")));
+  for (const auto& role : roles_) {
+    settings.push_back(msg::procedure::temporary_role(role.resource));
+    commands.push_back(
+        fmt::format("relevo resource meta {} target-role={}", role.resource, role.previous.value_or("")));
   }
   for (const auto& constraint : added_) {
     settings.push_back(msg::procedure::temporary_constraint(constraint.id));

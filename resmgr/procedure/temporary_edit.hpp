@@ -34,6 +34,9 @@ class TemporaryEdit {
   void add_location(const cib::Document& document, const std::string& wanted_id, const std::string& resource,
                     const std::string& node);
 
+  /// Notes which target-roles have a recorded owner. Call it once the change is committed.
+  void note_owned_roles(const cib::Document& current);
+
   /// Returns the operations that make the change.
   [[nodiscard]] const Operations& operations() const { return operations_; }
   /// Returns the operations that restore the target-roles and delete the added constraints.
@@ -42,6 +45,8 @@ class TemporaryEdit {
   [[nodiscard]] Operations reversal(const cib::Document& current) const;
   /// Fails if another client has changed one of the target-roles.
   [[nodiscard]] Status check_roles_unchanged(const cib::Document& current) const;
+  /// Fails if another client has made one of the stops permanent.
+  [[nodiscard]] Status check_roles_temporary(const cib::Document& current) const;
   /// Adds to an error which settings remain, and the commands that remove them.
   [[nodiscard]] Error with_remaining_settings(const Error& cause, bool is_certain) const;
 
@@ -49,6 +54,10 @@ class TemporaryEdit {
   struct ChangedRole {
     std::string resource;
     std::optional<std::string> previous;
+    bool was_owned = false;
+
+    /// Returns whether another client has set the same value, which ends the record of the owner.
+    [[nodiscard]] bool is_permanent(const cib::Document& current) const;
   };
   struct Constraint {
     std::string id, xml;

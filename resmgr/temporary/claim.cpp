@@ -56,10 +56,9 @@ std::optional<Claim> take_claim(std::vector<cib::Operation>& operations) {
 
 std::vector<cib::Operation> keep_stopped(const cib::Document& document, const std::vector<std::string>& resources) {
   std::vector<cib::Operation> operations;
-  for (const auto& [record, element] : settings_in_force(document))
-    if (xml::attribute_or(element, "name") == "target-role" &&
-        std::ranges::count(resources, xml::attribute_or(element.parent().parent(), "id")) != 0)
-      operations.push_back({cib::Verb::modify, "resources", record.current});
+  for (const auto& resource : resources)
+    if (const auto pair = temporary_stop(document, resource))
+      operations.push_back({cib::Verb::modify, "resources", recorded_text(pair)});
   return operations;
 }
 

@@ -93,7 +93,11 @@ std::string revert_command(const Holding& holding) {
 UserMessage status_warning(const Holding& holding, const std::string& command) {
   if (holding.fate == Fate::running) return {};
   const auto purpose = purpose_text(holding.purpose), settings = settings_text(holding);
-  if (holding.fate == Fate::absent) return wording::owner_absent(purpose, settings, holding.owner.node, command);
+  if (holding.fate == Fate::absent) {
+    // The cluster fences no node in maintenance mode, so the owner of a renewal would stay absent.
+    const auto text = holding.purpose == Purpose::renewal ? wording::renewal_absent : wording::owner_absent;
+    return text(purpose, settings, holding.owner.node, command);
+  }
   if (holding.is_revertible()) return wording::revert_pending(purpose, settings, fate_text(holding));
   return wording::abandoned(purpose, settings, fate_text(holding), command);
 }

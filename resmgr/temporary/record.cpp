@@ -36,6 +36,10 @@ void add_ownable_pairs(const pugi::xml_node& parent, std::map<std::string, pugi:
   }
 }
 
+bool is_stop(const pugi::xml_node& pair) {
+  return xml::attribute_or(pair, "name") == "target-role" && xml::attribute_or(pair, "value") == "Stopped";
+}
+
 std::string encode_record(const Record& record) {
   pugi::xml_document storage;
   auto top = storage.append_child("setting");
@@ -130,6 +134,29 @@ std::vector<Setting> settings_in_force(const cib::Document& document) {
       settings.push_back({std::move(*record), found->second});
   }
   return settings;
+}
+
+pugi::xml_node temporary_stop(const cib::Document& document, std::string_view resource) {
+  if (!has_records(document)) return {};
+  for (const auto& [id, element] : ownable_elements(document))
+    if (is_stop(element) && xml::attribute_or(element.parent().parent(), "id") == resource &&
+        has_record_for(document, id))
+      return element;
+  return {};
+}
+
+void mark_temporary_stops(const cib::Document& document, const cib::Document& view) {
+  if (!has_records(document) || has_records(view)) return;
+  const auto visible = ownable_elements(view);
+  for (const auto& [record, element] : settings_in_force(document)) {
+    if (!is_stop(element) || !visible.contains(record.element_id)) continue;
+    if (!has_records(view))
+      xml::set_attribute(view.section("crm_config").append_child("cluster_property_set"), "id",
+                         cib::temporary_records_id);
+    const auto pair = record_set(view).append_child("nvpair");
+    for (const auto* name : {"id", "name"}) xml::set_attribute(pair, name, pair_id_for(record.element_id));
+    xml::set_attribute(pair, "value", "");
+  }
 }
 
 std::vector<cib::Operation> store_record(const cib::Document& document, const Record& record) {

@@ -1,9 +1,12 @@
 // Tests for the owners of temporary settings, with the edits of the real procedures.
 #include <catch2/catch.hpp>
 
+#include "common/message/codes/procedure.hpp"
 #include "common/message/codes/temporary.hpp"
 #include "resmgr/access/authorize.hpp"
+#include "resmgr/access/view.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/edit/bundles.hpp"
 #include "resmgr/edit/enable_manage.hpp"
 #include "resmgr/edit/move_constraints.hpp"
 #include "resmgr/edit/update.hpp"
@@ -139,6 +142,48 @@ TEST_CASE("owners: a setting that the administrator changes or sets again is kep
   CHECK(run.role_of("web") == "Stopped");
 }
 
+TEST_CASE("owners: a running restart does not start what the administrator has disabled since", "[temporary]") {
+  OwnedRun run(procedure::restart("web"));
+  run.begin();
+  run.advance();
+  run.send(edit::disable({run.document}, {"web"}).operations, 8);
+  run.record("web", "n1", "stop");
+  run.advance();
+  CHECK(run.failed_with(msg::procedure::role_changed));
+  CHECK(run.role_of("web") == "Stopped");
+}
+
+TEST_CASE("owners: a user who cannot read the records can make a stop permanent", "[temporary]") {
+  OwnedRun run(procedure::restart("web"));
+  run.change(cib::edit::set_cluster_property(run.document, "enable-acl", "true"));
+  run.change({{cib::Verb::create, "configuration", R"(<acls><acl_role id="r">
+      <acl_permission id="r1" kind="write" xpath="//resources"/></acl_role>
+      <acl_role id="v"><acl_permission id="v1" kind="read" xpath="//nodes"/></acl_role>
+      <acl_target id="operator"><role id="r"/></acl_target><acl_target id="viewer"><role id="v"/></acl_target></acls>)"}});
+  run.begin();
+  const auto view_for = [&](const char* user) {
+    return acls::view_of(run.document, cib::acl::Policy::for_user(run.document, {user}).value());
+  };
+  CHECK_FALSE(has_records(view_for("viewer")));
+  const auto view = cib::Document::parse(xml::print(view_for("operator").root())).value();
+  CHECK(settings_in_force(view).empty());
+  run.user = "operator";
+  run.send(edit::disable({view}, {"web"}).operations, 8);
+  CHECK_FALSE(has_records(run.document));
+  CHECK(run.role_of("web") == "Stopped");
+}
+
+TEST_CASE("owners: an update of a bundle can make its stop permanent", "[temporary]") {
+  OwnedRun run(procedure::restart("web"));
+  run.change({{cib::Verb::create, "resources", R"(<bundle id="box"><podman image="box"/></bundle>)"}});
+  run.send(with_claim(edit::disable({run.document}, {"box"}).operations, {Purpose::restart}));
+  REQUIRE(has_records(run.document));
+  edit::BundleSpec wanted;
+  wanted.meta = {{"target-role", "Stopped"}};
+  run.send(edit::update_bundle({run.document}, "box", wanted).operations, 8);
+  CHECK_FALSE(has_records(run.document));
+}
+
 TEST_CASE("owners: a change that only carries the setting along keeps its owner", "[temporary]") {
   OwnedRun run(procedure::restart("web"));
   run.begin();
@@ -229,6 +274,7 @@ TEST_CASE("owners: the node of an absent renewal must start before maintenance m
   run.send(with_claim(cib::edit::set_cluster_property(run.document, "maintenance-mode", "true"), {Purpose::renewal}));
   run.lose_node();
   CHECK(revert_command(run.holdings().at(0)) == "relevo cluster start n2");
+  CHECK(status_warning(run.holdings().at(0), "").is(msg::temporary::renewal_absent));
 }
 
 TEST_CASE("owners: a claim with a suffix leaves the other constraints of its change alone", "[temporary]") {
