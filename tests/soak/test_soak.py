@@ -116,7 +116,7 @@ class Runner(Checkout):
     def test_the_limit_of_a_step_on_idle_time_runs_only_while_it_is_alone(self) -> None:
         self.soak([Step("lab", "sleep 2", BUSY_LAB), Step("endless", "sleep 600", IDLE_TIME, limit_minutes=0.002)])
         self.assertEqual(self.outcomes(), ["passed", "failed"])
-        self.assertGreaterEqual(self.results()["steps"]["endless"]["seconds"], 1)
+        self.assertGreaterEqual(self.results()["steps"]["endless"]["failed_attempts"][0]["seconds"], 1)
 
     def test_a_failed_step_is_repeated_alone_and_both_results_are_kept(self) -> None:
         flaky = [counted(name, f"[ -e build/{name} ] && mkdir build/alone && sleep 0.3 && rmdir build/alone || ! touch build/{name}",
