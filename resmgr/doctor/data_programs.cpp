@@ -152,7 +152,7 @@ ProgramSettings read_program_settings(const DataHost& host, const UnitProperties
 /// Returns the directory before its links are resolved, or an empty string if it is unknown.
 std::string data_directory(const DataHost& host, const UnitProperties& unit, const DataProgram& program,
                            const ProgramSettings& settings) {
-  const auto working = host.examine(fmt::format("/proc/{}/cwd", unit.value("MainPID"))).target;
+  auto working = host.examine(fmt::format("/proc/{}/cwd", unit.value("MainPID"))).target;
   // A daemon that needs no working directory uses the root directory.
   if (working.size() > 1) return working;
   const auto configured = *program.directory_setting == 0 ? "" : settings.value(program.directory_setting);
