@@ -46,7 +46,7 @@ std::string reported_after(const Replacements& replacements) {
     text.replace(text.find(old), old.size(), next);
   }
   pugi::xml_document before, after;
-  REQUIRE((before.load_string(base_cib.data()) && after.load_string(text.c_str())));
+  REQUIRE((before.load_buffer(base_cib.data(), base_cib.size()) && after.load_string(text.c_str())));
   const auto changed = changed_privileged_attribute(before.first_child(), after.first_child());
   return changed ? changed->name : "";
 }
