@@ -37,8 +37,7 @@ struct OwnedRun : test::ProcedureRun {
       sent.operations.push_back(std::move(operation));
     change(sent.operations);
   }
-  /// Performs the first commit of the procedure.
-  void begin() {
+  void commit_first_edit() {
     advance();
     REQUIRE(step.kind == Kind::commit);
     send(step.edit.operations);
@@ -74,7 +73,7 @@ struct OwnedRun : test::ProcedureRun {
 
 TEST_CASE("owners: a procedure that finishes leaves no record", "[temporary]") {
   OwnedRun run(procedure::restart("web"));
-  run.begin();
+  run.commit_first_edit();
   REQUIRE(run.holdings().size() == 1);
   CHECK(status_warning(run.holdings().front(), "").empty());
   run.advance();
@@ -88,7 +87,7 @@ TEST_CASE("owners: each proof that the owner is gone reverts a restart", "[tempo
   OwnedRun run(procedure::restart("web"));
   const auto previous = GENERATE(std::optional<std::string>(), std::optional<std::string>("Started"));
   if (previous) run.set_meta("web", "target-role", "Started");
-  run.begin();
+  run.commit_first_edit();
   const auto fate = GENERATE(Fate::ended, Fate::rebooted, Fate::fenced, Fate::removed);
   if (fate == Fate::ended || fate == Fate::rebooted)
     run.report(fate == Fate::ended ? "boot-1" : "boot-2", fate == Fate::ended);
@@ -105,7 +104,7 @@ TEST_CASE("owners: each proof that the owner is gone reverts a restart", "[tempo
 TEST_CASE("owners: absence, an earlier fence and an unknown boot ID prove nothing", "[temporary]") {
   OwnedRun run(procedure::restart("web"));
   run.fence(model::FenceState::success);
-  run.begin();
+  run.commit_first_edit();
   run.report("", false);
   run.lose_node();
   run.fence(model::FenceState::pending);
@@ -120,7 +119,7 @@ TEST_CASE("owners: absence, an earlier fence and an unknown boot ID prove nothin
 
 TEST_CASE("owners: a setting that the administrator changes or sets again is kept", "[temporary]") {
   OwnedRun run(procedure::restart("web"));
-  run.begin();
+  run.commit_first_edit();
   const auto set_role = [&](const char* role) {
     run.send(cib::edit::set_meta_attribute(run.document, "web", "target-role", role), 8);
   };
@@ -144,7 +143,7 @@ TEST_CASE("owners: a setting that the administrator changes or sets again is kep
 
 TEST_CASE("owners: a running restart does not start what the administrator has disabled since", "[temporary]") {
   OwnedRun run(procedure::restart("web"));
-  run.begin();
+  run.commit_first_edit();
   run.advance();
   run.send(edit::disable({run.document}, {"web"}).operations, 8);
   run.record("web", "n1", "stop");
@@ -160,7 +159,7 @@ TEST_CASE("owners: a user who cannot read the records can make a stop permanent"
       <acl_permission id="r1" kind="write" xpath="//resources"/></acl_role>
       <acl_role id="v"><acl_permission id="v1" kind="read" xpath="//nodes"/></acl_role>
       <acl_target id="operator"><role id="r"/></acl_target><acl_target id="viewer"><role id="v"/></acl_target></acls>)"}});
-  run.begin();
+  run.commit_first_edit();
   const auto view_for = [&](const char* user) {
     return acls::view_of(run.document, cib::acl::Policy::for_user(run.document, {user}).value());
   };
@@ -186,7 +185,7 @@ TEST_CASE("owners: an update of a bundle can make its stop permanent", "[tempora
 
 TEST_CASE("owners: a change that only carries the setting along keeps its owner", "[temporary]") {
   OwnedRun run(procedure::restart("web"));
-  run.begin();
+  run.commit_first_edit();
   auto edited = run.document.clone();
   xml::set_attribute(xml::child(edited.section("resources"), "primitive", "web"), "description", "new");
   run.send({{cib::Verb::replace, "configuration", xml::print(edited.configuration())}}, 8);
@@ -195,7 +194,7 @@ TEST_CASE("owners: a change that only carries the setting along keeps its owner"
 
 TEST_CASE("owners: a restored backup with a temporary setting is reverted too", "[temporary]") {
   OwnedRun run(procedure::restart("web"));
-  run.begin();
+  run.commit_first_edit();
   const auto backup = xml::print(run.document.configuration());
   run.send(cib::edit::unset_meta_attribute(run.document, "web", "target-role"));
   run.send({{cib::Verb::replace, "configuration", backup}}, 8);
@@ -209,7 +208,7 @@ TEST_CASE("owners: an abandoned move ends when the cluster is idle, and restores
   run.set_location("cli-prefer-web", "web", "n1", "INFINITY");
   run.set_location("cli-ban-web-on-n2", "web", "n2", "-INFINITY");
   const auto before = run.constraints();
-  run.begin();
+  run.commit_first_edit();
   run.report("boot-1", true);
   CHECK_FALSE(run.clean_up(/*is_idle=*/false));
   CHECK(status_warning(run.holdings().at(0), "").is(msg::temporary::revert_pending));
@@ -220,7 +219,7 @@ TEST_CASE("owners: an abandoned move ends when the cluster is idle, and restores
 TEST_CASE("owners: a second move does not bring back the constraint of the first", "[temporary]") {
   OwnedRun run(procedure::move({"web", "n2"}));
   const auto before = run.constraints();
-  run.begin();
+  run.commit_first_edit();
   run.send(with_claim(edit::prefer({run.document}, {"web", "n1"}).operations, {Purpose::move}), 8);
   REQUIRE(run.holdings().size() == 1);
   CHECK(run.holdings().at(0).owner.pid == 8);
@@ -233,7 +232,7 @@ TEST_CASE("owners: the cluster never ends a deletion's stop, maintenance mode or
   OwnedRun run(procedure::deletion({"web", "other"}));
   std::string command;
   SECTION("a deletion") {
-    run.begin();
+    run.commit_first_edit();
     command = "relevo resource enable other web";
   }
   SECTION("maintenance mode") {
@@ -290,7 +289,7 @@ TEST_CASE("owners: a claim with a suffix leaves the other constraints of its cha
 
 TEST_CASE("owners: a claim does not take a standby of the administrator", "[temporary]") {
   OwnedRun run(procedure::restart("web"));
-  run.begin();
+  run.commit_first_edit();
   const auto standby = cib::edit::set_node_attribute(run.document, "1", "standby", "on");
   run.send(standby, 8);
   run.send(with_claim(standby, {Purpose::cluster_update}), 9);
@@ -323,7 +322,7 @@ TEST_CASE("owners: a user who may only set target-role owns it, and one who may 
       <acl_role id="v"><acl_permission id="v1" kind="read" xpath="/cib"/></acl_role>
       <acl_target id="operator"><role id="r"/></acl_target><acl_target id="viewer"><role id="v"/></acl_target></acls>)"}});
   run.user = "operator";
-  run.begin();
+  run.commit_first_edit();
   run.user = "viewer";
   run.send(edit::disable({run.document}, {"web"}).operations, 8);
   run.send(with_claim(edit::disable({run.document}, {"web"}).operations, {Purpose::restart}), 8);
