@@ -74,11 +74,14 @@ Result<cib::Document> result_of(const cib::Document& document, const std::vector
   return std::move(applied->document);
 }
 
-/// Omits the owners of temporary settings. They are hidden from the user, and the resource manager maintains them.
+pugi::xml_node owner_records(const cib::Document& document) {
+  return xml::child(document.section("crm_config"), "cluster_property_set", cib::temporary_records_id);
+}
+
+/// Omits the owners of temporary settings. The resource manager maintains them, and the user may not change them.
 std::string digest_without_owners(const cib::Document& document) {
   const auto copy = document.clone();
-  auto properties = copy.section("crm_config");
-  properties.remove_child(xml::child(properties, "cluster_property_set", cib::temporary_records_id));
+  copy.section("crm_config").remove_child(owner_records(copy));
   return events::configuration_digest(copy);
 }
 
@@ -103,7 +106,10 @@ Result<events::Undo> plan_undo_for(const cib::Document& document, const Policy& 
   if (!undo) return undo.error().reason.code().starts_with("history.") ? pass(undo.error()) : denied();
   const auto wanted = result_of(document, undo->operations);
   if (!wanted) return denied();
-  const auto wanted_view = view_of(*wanted, policy);
+  const auto view = view_of(document, policy), wanted_view = view_of(*wanted, policy);
+  auto properties = wanted_view.section("crm_config");
+  properties.remove_child(owner_records(wanted_view));
+  if (const auto records = owner_records(view)) properties.append_copy(records);
   undo->operations = {cib::version_guard(document),
                       {cib::Verb::bump, "", ""},
                       {cib::Verb::replace, "configuration", xml::print(wanted_view.configuration())}};
@@ -112,7 +118,6 @@ Result<events::Undo> plan_undo_for(const cib::Document& document, const Policy& 
   // The results differ if the last change affected a hidden element. Reverting only the rest would be a partial undo.
   const auto reached = result_of(document, allowed->operations);
   if (!reached || digest_without_owners(*reached) != digest_without_owners(*wanted)) return denied();
-  const auto view = view_of(document, policy);
   undo->deletes = events::deleted_objects(view, wanted_view);
   if (!policy.hides_nothing(document.root())) {
     undo->change = HistoryFilter(document, policy).filter(undo->change);

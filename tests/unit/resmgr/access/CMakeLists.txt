@@ -1,1 +1,1 @@
-relevo_test(unit_access SOURCES test_access.cpp test_lookup_cache.cpp DEPS relevo_resmgr_access)
+relevo_test(unit_access SOURCES test_access.cpp test_lookup_cache.cpp DEPS relevo_resmgr_access relevo_resmgr_temporary)

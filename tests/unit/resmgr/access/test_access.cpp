@@ -6,6 +6,7 @@
 #include "resmgr/access/authorize.hpp"
 #include "resmgr/access/history.hpp"
 #include "resmgr/cib/limits.hpp"
+#include "resmgr/temporary/record.hpp"
 
 using namespace relevo;
 using Catch::Contains;
@@ -236,4 +237,19 @@ TEST_CASE("an undo needs write access to the whole change", "[acl]") {
   const auto undo = acls::plan_undo_for(cluster.document, cluster.policy(), cluster.history);
   REQUIRE_FALSE(undo);
   CHECK(undo.error().kind == ErrorKind::permission);
+}
+
+TEST_CASE("a restricted user can undo a stop that has a recorded owner", "[acl]") {
+  const auto* second_right = GENERATE("read", "deny");
+  AclCluster cluster({{"read", "/cib"}, {"write", "//resources"}, {second_right, "//*[@name='pin']"}});
+  const std::string stop = R"(<nvpair id="role" name="target-role" value="Stopped"/>)";
+  auto operations = temporary::store_record(cluster.document, {.element_id = "role", .owner = {"n1"}, .current = stop});
+  operations.push_back(
+      {Verb::create, "//primitive[@id='web']", R"(<meta_attributes id="meta">)" + stop + "</meta_attributes>"});
+  cluster.as_root(operations);
+  REQUIRE(temporary::temporary_stop(cluster.view(), "web"));
+  const auto undo = acls::plan_undo_for(cluster.document, cluster.policy(), cluster.history);
+  REQUIRE(undo);
+  cluster.as_alice(undo->operations);
+  CHECK_FALSE(temporary::ownable_elements(cluster.document).contains("role"));
 }
