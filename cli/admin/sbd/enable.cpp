@@ -37,6 +37,8 @@ Status wait_until_in_use(const Cluster& cluster, const NodeReports& reports) {
   const auto uses_settings = [&reports](const std::string& node, const watchdog::NodeState& state) {
     const auto report = reports.find(node);
     if (state.mode != watchdog::Mode::armed || report == reports.end()) return is_ready(state.mode);
+    // A node reports that it is armed before its promise has reached the others. Until then, they cannot fence it.
+    if (!state.fence_wait) return false;
     const auto disks = report->second.headers.size();
     return state.disks == disks && state.usable_disks == disks && state.timeout >= report->second.timeout();
   };
