@@ -102,7 +102,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "resmgr/secrets": [*PURE_COMMON, "resmgr/model", "resmgr/rules", "resmgr/cib"],
     "resmgr/secrets/store": [*COMMON, "resmgr/secrets"],
     "resmgr/history": [*PURE_COMMON, "resmgr/model"],
-    "resmgr/access": [*MODEL, "resmgr/cib/acl", "resmgr/cib/attributes", "resmgr/events/log"],
+    "resmgr/access": [*MODEL, "resmgr/cib/acl", "resmgr/cib/attributes", "resmgr/events/log", "resmgr/temporary"],
     "resmgr/client": [*COMMON, *MODEL, "resmgr/cib/acl", "resmgr/cib/attributes/private.hpp"],
     # Engine. A stage of the scheduler may include the stages before it.
     **{stage: [*MODEL, "resmgr/cib/attributes", *SCHEDULER_INTERFACE, *SCHEDULER_STAGES[:i]]
