@@ -22,7 +22,7 @@ bool wait_for_input(std::chrono::milliseconds limit) {
 
 bool can_ask_user() {
   if (::isatty(STDIN_FILENO) != 1 || ::isatty(STDOUT_FILENO) != 1) return false;
-  // A read would stop a background job until somebody resumes it.
+  // Reading from the terminal would suspend a background job with SIGTTIN.
   const auto foreground = ::tcgetpgrp(STDIN_FILENO);
   return (foreground <= 0 || foreground == ::getpgrp()) && !wait_for_input(std::chrono::milliseconds(0));
 }

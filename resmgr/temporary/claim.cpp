@@ -49,7 +49,7 @@ std::optional<Claim> take_claim(std::vector<cib::Operation>& operations) {
   const auto element = storage.first_child();
   const auto purpose = parse_purpose(xml::attribute_or(element, "purpose"));
   if (!purpose) return std::nullopt;
-  // The status shows the name inside a command that root may copy, so it must be one plain word.
+  // Root may copy a command with this name from the status, so the name must not contain shell metacharacters.
   return Claim{*purpose, attributes::id_part(xml::attribute_or(element, "service")),
                std::string(xml::attribute_or(element, "ids")), element.attribute("run").as_ullong()};
 }

@@ -94,7 +94,7 @@ std::optional<std::string> report_ended_owners(const std::vector<Holding>& holdi
   for (const auto& holding : holdings) {
     const auto& owner = holding.owner;
     if (owner.node != node) continue;
-    // An unknown boot ID or process is no proof.
+    // An unknown boot ID or process ID does not prove that the owner has ended.
     if (!boot.empty() && !owner.boot.empty() && owner.boot != boot)
       gone.push_back(report_word(owner, Fate::rebooted));
     else if (holding.fate == Fate::ended || (owner.pid != 0 && has_ended(owner)))

@@ -38,7 +38,7 @@ struct Record {
   bool has_owner_ended = false;         ///< outlasts the report of the owner's node
 };
 
-/// A record whose setting nobody has changed.
+/// A temporary setting that still has the value in its record.
 struct Setting {
   Record record;
   pugi::xml_node element;

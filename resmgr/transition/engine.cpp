@@ -1,4 +1,4 @@
-// See engine.hpp. What goes on with a new plan while work of the old one is in flight: docs/internals/transitions.md.
+// Implements the transition engine. docs/internals/transitions.md explains how a new plan treats pending actions.
 #include "resmgr/transition/engine.hpp"
 
 #include <algorithm>

@@ -12,7 +12,7 @@
 namespace relevo::cli::cib_admin {
 
 /// Returns whether the session changes the cluster, or a shadow CIB that will be committed to it.
-/// The tools write any other CIB file exactly as they are told.
+/// For any other CIB file, the tools apply the requested change without adjusting it.
 [[nodiscard]] bool reaches_cluster(const session::Session& session);
 
 /// Operations that bring back a configuration.

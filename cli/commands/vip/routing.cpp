@@ -138,7 +138,7 @@ Status check_routing(Routing& routing, session::Session* session, bool force) {
     } else if (verdict) {
       problems.push_back(msg::via::check_failed(node, verdict->problem));
     } else if (routing.via.is_arp()) {
-      // ARP needs no preparation on a node, so a node that does not answer is no obstacle.
+      // ARP requires no setup on a node, so the command can continue if a node is unreachable.
       continue;
     } else if (force && !is_member(session->document(), node)) {
       print_warning(msg::via::node_not_asked(node, verdict.error().reason));

@@ -75,7 +75,7 @@ class SimulatedCluster {
 /// Returns what happens to a node after its command.
 std::vector<forecast::SimulatedEvent> return_events(const NodePreview& node, const ClusterFacts& facts, Reboot reboot) {
   std::vector<forecast::SimulatedEvent> events;
-  // A reboot clears the fail counts of the node. With Reboot::automatic, nobody knows yet whether it happens.
+  // A reboot clears the fail counts of the node. With Reboot::automatic, the preview cannot predict a reboot.
   for (const auto& failure : facts.failures)
     if (reboot == Reboot::always && failure.node == node.node && facts.services.contains(failure.resource))
       events.push_back({forecast::EventKind::cleanup, failure.resource + "@" + failure.node});
@@ -99,8 +99,8 @@ Result<std::vector<NodePreview>> preview_update(const cib::Document& document, c
     run.nodes[name].next = Phase::done;
     auto drain = facts.assess(name, may_stop);
     if (!drain.refusal.empty()) {
-      // The earlier steps rest on assumptions about agents, and the run checks each node again. An obstacle therefore
-      // prevents the start only if it exists already.
+      // The forecast of the earlier steps assumes how agents behave, and the update checks each node again.
+      // The command therefore refuses to start only if the check also fails on the current state.
       if (auto refusal = present.assess(name, may_stop).refusal; !refusal.empty()) return fail(std::move(refusal));
       drain.warnings.push_back(msg::prediction::update_may_stop(name, drain.refusal));
     }

@@ -80,13 +80,13 @@ def install_application(lab: Lab) -> None:
 def expect_note_everywhere(lab: Lab) -> None:
     status = read_json(lab, "nodo2", "status")
     expect(status["local_data"] == {"app": [ODD_FILE]}, "the status has the path")
-    expect(ODD_FILE not in str(status["warnings"] + status["safety_warnings"]), "the note is no warning")
+    expect(ODD_FILE not in str(status["warnings"] + status["safety_warnings"]), "the warnings do not mention the path")
     noted = [one for one in status["failover"] if one.get("local_data") == [ODD_FILE]]
     expect([one["verdict"] for one in noted] == ["ready"], "the readiness has the path, and keeps its verdict")
     for command in ("relevo service list", "script -qec 'relevo status' /dev/null", "relevo doctor --only takeover"):
         expect(ODD_FILE in shell(lab, "nodo2", command), f"{command} names the path, and succeeds")
     expect(len(doctor_notes(lab)) == 1, "the doctor has one note")
-    expect("100%" not in shell(lab, "nodo1", "cibadmin -Q -o configuration; relevo export"), "the note is no configuration")
+    expect("100%" not in shell(lab, "nodo1", "cibadmin -Q -o configuration; relevo export"), "the configuration and the export omit the path")
 
 
 def life(lab: Lab) -> None:

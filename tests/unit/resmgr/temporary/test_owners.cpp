@@ -243,7 +243,7 @@ TEST_CASE("owners: the cluster never ends a deletion's stop, maintenance mode or
     run.send(with_claim(cib::edit::set_node_attribute(run.document, "1", "standby", "on"), {Purpose::cluster_update}));
     command = "relevo node unstandby n1";
   }
-  SECTION("a service whose name is no plain word") {
+  SECTION("a service name that contains shell metacharacters") {
     run.send(with_claim(edit::disable({run.document}, {"web"}).operations, {Purpose::service_removal, "a'; b"}));
     command = "relevo service start a...b";
   }
@@ -332,7 +332,7 @@ TEST_CASE("owners: a user who may only set target-role owns it, and one who may 
   CHECK_FALSE(has_records(run.document));
 }
 
-TEST_CASE("owners: a claim changes nothing where nobody reads it, and a damaged record is removed", "[temporary]") {
+TEST_CASE("owners: an unprocessed claim adds no record, and the DC removes a damaged record", "[temporary]") {
   OwnedRun run(procedure::restart("web"));
   run.advance();
   run.change(run.step.edit.operations);
