@@ -45,7 +45,8 @@ def test():
         print("skipped: no packages can be made (package debhelper)")
         sys.exit(77)
     todays_package()
-    made = sorted(glob.glob(f"{BUILD}/deb/relevo*.deb"))
+    # The packages can come from a plain `make deb`, which also builds those with the debug symbols.
+    made = sorted(file for file in glob.glob(f"{BUILD}/deb/relevo*.deb") if "-dbgsym_" not in file)
     names = [os.path.basename(file).split("_")[0] for file in made]
     expect(names == ["relevo-arbiter", "relevo-compat", "relevo-hostd", "relevo"], f"'make deb' makes {', '.join(names)}")
     modes = [line.split()[0] for one in made for line in run("dpkg-deb", "-c", one).stdout.splitlines()]
