@@ -18,6 +18,8 @@ class Draft {
 
   /// Returns the copy. Its elements may be modified through pugixml, although the reference is const.
   [[nodiscard]] const cib::Document& document() const { return copy_; }
+  /// Returns the CIB from which the copy was made.
+  [[nodiscard]] const cib::Document& original() const { return original_; }
   /// Returns a configuration section of the copy. Creates the section if it is missing.
   pugi::xml_node section(std::string_view name);
   /// Returns the operations that turn the original into the copy.

@@ -126,12 +126,17 @@ Status FileSync::apply_file() {
     return fail(msg::run::address_in_use(used));
   }
   if (snapshot.dc != snapshot.local_node || Clock::now() < holder_gone_at_) return {};
-  auto done = commit([this](edit::Draft& draft) {
-    run_file::write_file(draft, *file_, session::local_host_facts(),
-                         edit::vip::check_form(draft.document(), session_->snapshot().all_members_run_0_5()));
+  std::vector<UserMessage> warnings;
+  auto done = commit([&](edit::Draft& draft) {
+    const auto form = edit::vip::check_form(draft.document(), session_->snapshot().all_members_run_0_5());
+    warnings = run_file::write_file(draft, *file_, session::local_host_facts(), form);
   });
-  if (!done) next_attempt_ = Clock::now() + retry_delay;
-  return done;
+  if (!done) {
+    next_attempt_ = Clock::now() + retry_delay;
+    return done;
+  }
+  for (const auto& warning : warnings) log::write(Level::warning, warning);
+  return {};
 }
 
 Status FileSync::update_membership() {

@@ -28,7 +28,11 @@ int commit_and_wait(session::Session& session, const edit::Draft& draft) {
 }
 
 int run_steps(session::Session& session, procedure::StepMachine&& steps) {
-  const auto done = resource_admin::run_procedure(session, steps, {"vip", std::chrono::seconds(30)});
+  resource_admin::ProcedureOptions options{"vip", std::chrono::seconds(30)};
+  options.after_commit = [](const procedure::Step& step) {
+    for (const auto& warning : step.warnings) print_warning(warning);
+  };
+  const auto done = resource_admin::run_procedure(session, steps, options);
   if (!done && done.error().kind == ErrorKind::no_quorum && done.error().reason.find(msg::procedure::remains).empty() &&
       done.error().reason.find(msg::vip_command::addition_not_reverted).empty())
     return print_error({msg::vip_command::too_few_nodes(), ErrorKind::no_quorum});

@@ -11,6 +11,7 @@
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/edit/location.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/lost_references.hpp"
 #include "resmgr/edit/update.hpp"
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/priorities.hpp"
@@ -33,7 +34,10 @@ procedure::Part commit_draft(std::function<void(edit::Draft&)> change) {
   return derived_step([change = std::move(change)](const cib::Document& document) {
     edit::Draft draft(document);
     change(draft);
-    return commit_step(draft.operations());
+    auto warnings = edit::remove_lost_references(draft);
+    auto step = commit_step(draft.operations());
+    step.warnings = std::move(warnings);
+    return step;
   });
 }
 

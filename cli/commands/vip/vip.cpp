@@ -36,6 +36,7 @@
 #include "resmgr/edit/create.hpp"
 #include "resmgr/edit/enable_manage.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/lost_references.hpp"
 #include "resmgr/edit/move_constraints.hpp"
 #include "resmgr/edit/removal.hpp"
 #include "resmgr/edit/update.hpp"
@@ -362,8 +363,10 @@ int remove_address(session::Session& session, const reports::VipStatus& status, 
   const auto write = [&session](const std::function<void(edit::Draft&)>& edit) {
     edit::Draft draft(session.document());
     edit(draft);
+    for (const auto& warning : edit::remove_lost_references(draft)) print_warning(warning);
     return commit_and_wait(session, draft);
   };
+  for (const auto& warning : edit::vip::removal_warnings(session.document(), id)) print_warning(warning);
   int code = exit_ok;
   // A single group member is not disabled, because that would also stop the later members. The cluster stops it as an
   // orphan after it is deleted.

@@ -52,6 +52,7 @@ SELECTION = {
     "http_api": "change_* config_* token_name_* token_role_* token_lifetime_* token_exists token_limit token_missing",
     "local_data": "* !readiness !status_note",
     "manifest": "*",
+    "lost_references": "*",
     "metadata": """invalid_agent_* agent_missing agent_unavailable program_missing unit_missing glue_* query_* exit_code
                    service_enabled""",
     "model": "invalid_* allowed_* unknown_* text_invalid_byte needs_* sbd_service default_used placed_*",
@@ -66,6 +67,7 @@ SELECTION = {
     "readiness": "*",
     "resmgrd": "membership_unresponsive crash_loop orphan_unkillable agent_not_executable alert_*",
     "resource_edit": "last_fence_device unfencing_required fence_action_deprecated parameter_has_line_break",
+    "restore": "* !other_nodes",
     "rollback": "*",
     "scheduler": "*",
     "secret": "value_missing value_damaged key_missing",

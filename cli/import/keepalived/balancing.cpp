@@ -66,7 +66,7 @@ void set_balancing(edit::Draft& draft, const ImportPlan& plan) {
     if (const auto& text = node_file.configuration.balancing_config; !text.empty())
       by_node[node_of(plan, node_file.name)] = {{"balancing", text}};
   const auto clone = edit::vip::clone_of(vip_score::balancer);
-  restrict_clone_to_nodes(draft, clone, by_node);
+  edit::vip::restrict_clone_to_nodes(draft, clone, by_node);
   if (by_node.empty()) return edit::vip::remove_by_id(draft.section("resources"), clone);
   auto primitive = edit::vip::element(edit::vip::element(draft.section("resources"), "clone", clone), "primitive",
                                       vip_score::balancer);

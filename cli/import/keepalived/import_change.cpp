@@ -15,6 +15,7 @@
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/lost_references.hpp"
 #include "resmgr/edit/move_constraints.hpp"
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/new_address.hpp"
@@ -81,6 +82,7 @@ class ImportChangeBuilder {
   void pin_to_previous_node(const Service& service, const std::string& unit);
   void add_tracker();
   void remove(const std::string& id);
+  void remove_instance(const std::string& instance);
 
   const cib::Document& document_;
   const ImportPlan& plan_;
@@ -292,7 +294,7 @@ void ImportChangeBuilder::add_constraints(const std::string& instance, const std
   xml::set_attribute(expression, "operation", "defined");
   // The reverse order applies when a node stops: the tracker stops first, so the notify scripts learn of the stop
   // before the address is removed.
-  auto order = element(constraints, "rsc_order", instance + "-then-" + tracker_id);
+  auto order = element(constraints, "rsc_order", edit::vip::tracker_order_id(instance));
   xml::set_attribute(order, "kind", "Optional");
   xml::set_attribute(order, "first", unit);
   xml::set_attribute(order, "then", edit::vip::clone_of(tracker_id));
@@ -356,23 +358,20 @@ void ImportChangeBuilder::add_tracker() {
   edit::vip::set_quorum_need(draft_, edit::vip::set_tracker(draft_, tracker_id, by_node), edit::vip::QuorumNeed::never);
 }
 
-/// Removes a primitive or group, with the constraints that name it or its members.
-/// This includes constraints from other commands, such as `relevo vip take`.
+/// Removes a primitive or group. run() later removes the references to it.
 void ImportChangeBuilder::remove(const std::string& id) {
   const auto found = draft_.section("resources").find_node([&](const auto& one) { return id_of(one) == id; });
-  std::vector<std::string> members;
-  for (const auto& member : found.children("primitive")) members.push_back(id_of(member));
-  for (const auto& member : members) remove(member);
   found.parent().remove_child(found);
+}
+
+/// Removes the resources of an instance, and the constraints that the import has written for it.
+void ImportChangeBuilder::remove_instance(const std::string& instance) {
+  remove(resource_id_of(document_, instance));
   auto constraints = draft_.section("constraints");
-  std::vector<pugi::xml_node> obsolete;
-  for (const auto& constraint : constraints.children())
-    for (const auto* name : {"rsc", "first", "then", "with-rsc"})
-      if (xml::attribute_or(constraint, name) == id) {
-        obsolete.push_back(constraint);
-        break;
-      }
-  for (const auto& constraint : obsolete) constraints.remove_child(constraint);
+  std::vector<std::string> own{instance + "-priority", edit::vip::tracker_order_id(instance), instance + "-was-here"};
+  for (const auto& location : constraints.children("rsc_location"))
+    if (id_of(location).starts_with(instance + "-among-equals-")) own.push_back(id_of(location));
+  for (const auto& constraint : own) remove_by_id(constraints, constraint);
 }
 
 ImportChange ImportChangeBuilder::run() {
@@ -390,7 +389,7 @@ ImportChange ImportChangeBuilder::run() {
   }
   // Remove the instances of earlier imports that are no longer in any file.
   for (const auto& id : instances_) before.erase(id);
-  for (const auto& id : before) remove(resource_id_of(document_, id));
+  for (const auto& id : before) remove_instance(id);
   for (const auto& id : replaced_) {
     edit::vip::set_checks(draft_, id, {});
     remove(id);
@@ -402,6 +401,7 @@ ImportChange ImportChangeBuilder::run() {
     add_tracker();
   set_static_routes(draft_, plan_);
   set_balancing(draft_, plan_);
+  for (auto& warning : edit::remove_lost_references(draft_)) out_.warnings.insert(std::move(warning));
   out_.operations = draft_.operations();
   return std::move(out_);
 }
@@ -411,12 +411,15 @@ pugi::xml_node child_with_id(const pugi::xml_node& parent, const std::string& id
   return parent.find_child_by_attribute("id", id.c_str());
 }
 
-/// Adds to `ids` the top-level resources and the constraints that an import of `plan` would create, change or remove.
+/// The sections that an import changes. Tags and ACL roles lose their references to deleted resources.
+constexpr std::array changed_sections{"resources", "constraints", "tags", "acls"};
+
+/// Adds to `ids` the top-level elements that an import of `plan` would create, change or remove.
 void add_affected_ids(std::set<std::string>& ids, const cib::Document& document, const ImportPlan& plan) {
   const Holders none{};
   ImportChangeBuilder builder(document, plan, ImportScope::all, none);
   (void)builder.run();
-  for (const auto* section : {"resources", "constraints"}) {
+  for (const auto* section : changed_sections) {
     const auto before = document.section(section), after = builder.result().section(section);
     for (const auto& one : before.children())
       if (const auto other = child_with_id(after, id_of(one)); !other || !xml::equal(one, other))
@@ -435,8 +438,8 @@ std::vector<cib::Operation> undo_operations(const cib::Document& current, const 
   // An empty plan affects everything that is imported now. This includes the intermediate states of the import.
   add_affected_ids(ids, current, make_plan({}, false));
   edit::Draft draft(current);
-  for (const auto* name : {"resources", "constraints"}) {
-    auto section = draft.section(name);
+  for (const auto* name : changed_sections) {
+    auto section = draft.document().section(name);
     for (const auto& id : ids) {
       const auto now = child_with_id(section, id), old = child_with_id(original.section(name), id);
       if (old && now) section.insert_copy_before(old, now);

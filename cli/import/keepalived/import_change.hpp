@@ -20,7 +20,7 @@ struct ImportChange {
   std::vector<cib::Operation> operations;  ///< empty if the CIB already matches the plan
   std::vector<UserMessage> conflicts;      ///< conflicts; if there is any, nothing may be applied
   std::vector<std::string> resources;      ///< the ID of each service's primitive or group
-  std::set<UserMessage> warnings;          ///< about the addresses that ARP may not move
+  std::set<UserMessage> warnings;          ///< about the addresses that ARP may not move, and deleted references
 };
 
 /// The part of the configuration that build_import_change() writes.

@@ -89,24 +89,6 @@ void set_route(edit::Draft& draft, pugi::xml_node parent, const std::string& id,
 
 }  // namespace
 
-void restrict_clone_to_nodes(edit::Draft& draft, const std::string& clone,
-                             const std::map<std::string, edit::Pairs>& by_node) {
-  auto constraints = draft.section("constraints");
-  std::set<std::string> wanted;
-  for (const auto& [server, pairs] : by_node) {
-    const auto id = fmt::format("{}-on-{}", clone, server);
-    auto constraint = element(constraints, "rsc_location", id);
-    for (const auto& [name, value] : {std::pair{"rsc", clone}, {"node", server}, {"score", std::string("0")}})
-      xml::set_attribute(constraint, name, value);
-    xml::set_attribute(constraint, "resource-discovery", "exclusive");
-    wanted.insert(id);
-  }
-  std::vector<std::string> obsolete;
-  for (const auto& one : constraints.children("rsc_location"))
-    if (xml::attribute_or(one, "rsc") == clone && !wanted.contains(id_of(one))) obsolete.push_back(id_of(one));
-  for (const auto& id : obsolete) edit::vip::remove_by_id(constraints, id);
-}
-
 std::vector<std::string> add_routes(edit::Draft& draft, pugi::xml_node group, const ImportPlan& plan,
                                     const Service& service) {
   RoutesByKey routes;
@@ -149,11 +131,11 @@ void set_static_routes(edit::Draft& draft, const ImportPlan& plan) {
       obsolete.push_back(id);
   for (const auto& id : obsolete) {
     edit::vip::remove_by_id(resources, id);
-    restrict_clone_to_nodes(draft, id, {});
+    edit::vip::restrict_clone_to_nodes(draft, id, {});
   }
   for (const auto& [id, by_node] : routes) {
     set_route(draft, element(resources, "clone", edit::vip::clone_of(id)), id, by_node, {{"failure-timeout", "10s"}});
-    restrict_clone_to_nodes(draft, edit::vip::clone_of(id), by_node);
+    edit::vip::restrict_clone_to_nodes(draft, edit::vip::clone_of(id), by_node);
   }
 }
 

@@ -15,11 +15,6 @@ namespace relevo::cli::keepalived {
 /// they start after the addresses. Returns the resource IDs.
 std::vector<std::string> add_routes(edit::Draft& draft, pugi::xml_node group, const ImportPlan& plan,
                                     const Service& service);
-/// Restricts a clone to the nodes in `by_node`, and removes its other location constraints.
-/// With `resource-discovery=exclusive`, other nodes are not probed. An identical route or service that exists there
-/// for another reason is therefore not stopped.
-void restrict_clone_to_nodes(edit::Draft& draft, const std::string& clone,
-                             const std::map<std::string, edit::Pairs>& by_node);
 /// Configures a clone for each entry of `static_routes`, on the nodes whose files contain it.
 /// Removes the static routes of earlier imports that are no longer in any file.
 void set_static_routes(edit::Draft& draft, const ImportPlan& plan);

@@ -11,6 +11,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/lost_references.hpp"
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/vip/new_address.hpp"
@@ -203,7 +204,8 @@ std::vector<UserMessage> address_warnings(const File& file, const vip::HostFacts
   return warnings;
 }
 
-void write_file(edit::Draft& draft, const File& file, const vip::HostFactsReader& host, vip::CheckForm form) {
+std::vector<UserMessage> write_file(edit::Draft& draft, const File& file, const vip::HostFactsReader& host,
+                                    vip::CheckForm form) {
   // A node that the file adds may run any release.
   for (const auto& [name, addresses] : file.nodes)
     if (!edit::find_node(draft.document(), name)) form = vip::CheckForm::script;
@@ -220,12 +222,9 @@ void write_file(edit::Draft& draft, const File& file, const vip::HostFactsReader
   }
   for (const auto& id : former_leaders) vip::set_checks(draft, id, {});
   std::vector<std::string> obsolete;
-  for (const auto& constraint : draft.section("constraints").children()) {
-    const auto id = vip::id_of(constraint);
-    if ((id.starts_with(record_set) && !written.contains(id)) ||
-        removed.contains(std::string(xml::attribute_or(constraint, "rsc"))))
+  for (const auto& constraint : draft.section("constraints").children())
+    if (const auto id = vip::id_of(constraint); id.starts_with(record_set) && !written.contains(id))
       obsolete.push_back(id);
-  }
   for (const auto& id : obsolete) vip::remove_by_id(draft.section("constraints"), id);
   // The cluster stops a deleted address as an orphan.
   for (const auto& id : removed) vip::remove_by_id(draft.section("resources"), id);
@@ -236,6 +235,7 @@ void write_file(edit::Draft& draft, const File& file, const vip::HostFactsReader
     set_property(draft, record_set, history_name, join(earlier, " "));
   }
   set_property(draft, record_set, record_name, text);
+  return edit::remove_lost_references(draft);
 }
 
 std::vector<std::string> addresses_without_check_rule(const cib::Document& document, const File& file) {

@@ -24,9 +24,9 @@ namespace relevo::cli::run_file {
 /// Returns a warning for each address of the file that ARP may not move to this host.
 [[nodiscard]] std::vector<UserMessage> address_warnings(const File& file, const edit::vip::HostFactsReader& host);
 /// Changes the CIB from the last agreed file to this one. It keeps moves, standby and other resources.
-/// New checks take effect only after add_check_rule().
-void write_file(edit::Draft& draft, const File& file, const edit::vip::HostFactsReader& host,
-                edit::vip::CheckForm form);
+/// New checks take effect only after add_check_rule(). Returns a warning for each reference to what it deletes.
+std::vector<UserMessage> write_file(edit::Draft& draft, const File& file, const edit::vip::HostFactsReader& host,
+                                    edit::vip::CheckForm form);
 /// Returns the IDs of the addresses whose checks have no location rule yet.
 [[nodiscard]] std::vector<std::string> addresses_without_check_rule(const cib::Document& document, const File& file);
 /// Lets the checks of one of those addresses decide where it runs.

@@ -2,13 +2,13 @@
 #include "cli/plans/service/carry_over.hpp"
 
 #include <algorithm>
+#include <iterator>
 
-#include "common/message/codes/edit.hpp"
-#include "common/message/codes/resource_edit.hpp"
 #include "common/message/codes/service_ownership.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/lost_references.hpp"
 #include "resmgr/edit/references.hpp"
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/model/score.hpp"
@@ -39,33 +39,6 @@ edit::Ids ids_of(const Elements& elements) {
 
 /// Returns the group or the clone, and the group inside a clone.
 Elements collections_in(const pugi::xml_node& top) { return select(top, ". | group"); }
-
-/// Rewords a line of edit::remove_references(), so that it gives the reason. The deletion of a set needs no line.
-UserMessage loss_warning(const UserMessage& line, const std::string& deleted) {
-  namespace say = msg::service_ownership;
-  if (line.is_any_of({msg::edit::removing_constraint, msg::edit::removing_set_constraint}))
-    return say::constraint_deleted(line.argument("constraint"), deleted);
-  if (line.is(msg::edit::removing_from_set))
-    return say::removed_from_set(line.argument("resource"), line.argument("set"));
-  if (line.is(msg::resource_edit::removing_from_tag))
-    return say::removed_from_tag(line.argument("resource"), line.argument("tag"));
-  if (line.is(msg::resource_edit::removing_tag)) return say::tag_deleted(line.argument("tag"));
-  if (line.is(msg::resource_edit::removing_permission))
-    return say::permission_deleted(line.argument("permission"), deleted);
-  return line.is(msg::edit::removing_set) ? UserMessage() : line;
-}
-
-/// Returns the ACL permissions whose XPath has one of the IDs in quotes.
-Elements permissions_with_xpath_to(const cib::Document& document, const edit::Ids& ids) {
-  auto permissions = select(document.section("acls"), "acl_role/acl_permission[@xpath]");
-  std::erase_if(permissions, [&](const pugi::xml_node& permission) {
-    const auto xpath = xml::attribute_or(permission, "xpath");
-    return std::ranges::none_of(ids, [&](const std::string& id) {
-      return xpath.find('"' + id + '"') != std::string::npos || xpath.find('\'' + id + '\'') != std::string::npos;
-    });
-  });
-  return permissions;
-}
 
 /// Returns the pairs of a collection that the administrator has set. A set with an id-ref stands for its pairs.
 Elements foreign_settings(const pugi::xml_node& collection) {
@@ -248,7 +221,7 @@ class CarryOver {
       }
     }
     if (remains_)
-      for (const auto& permission : permissions_with_xpath_to(draft_.document(), from_ids_))
+      for (const auto& permission : edit::permissions_with_xpath_to(draft_.document(), from_ids_))
         name_left_behind(permission);
   }
 
@@ -296,13 +269,7 @@ void delete_element(edit::Draft& draft, const Service& service, pugi::xml_node e
   for (const auto& constraint : select(draft.section("constraints"), "*"))
     if (!is_foreign(service, constraint) && edit::refers_to_any(constraint, ids))
       delete_element(draft, service, constraint, result);
-  const auto id = id_of(element);
-  edit::EditResult report;
-  edit::remove_references(draft, ids, report);
-  for (const auto& line : report.info)
-    if (auto warning = loss_warning(line, id); !warning.empty()) result.warnings.push_back(std::move(warning));
-  for (const auto& permission : permissions_with_xpath_to(draft.document(), ids))
-    result.warnings.push_back(msg::service_ownership::xpath_names_deleted(id_of(permission), id));
+  std::ranges::move(edit::remove_lost_references(draft, ids, id_of(element)), std::back_inserter(result.warnings));
   element.parent().remove_child(element);
 }
 

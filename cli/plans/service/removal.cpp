@@ -6,9 +6,11 @@
 #include "cli/plans/service/carry_over.hpp"
 #include "cli/plans/service/ownership.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/lost_references.hpp"
 #include "common/message/codes/service_ownership.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/lost_references.hpp"
 #include "resmgr/edit/references.hpp"
 #include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/edit/vip/elements.hpp"
@@ -45,7 +47,7 @@ void delete_gateway_rules(edit::Draft& draft, const Service& service, edit::Edit
     });
     const bool is_own = !is_foreign(service, location);
     const auto message =
-        becomes_true ? msg::service_ownership::constraint_deleted : msg::service_ownership::gateway_rule_stays;
+        becomes_true ? msg::lost_references::constraint_deleted : msg::service_ownership::gateway_rule_stays;
     if (!is_own) result.warnings.push_back(message(id_of(location), service.gateway_id));
     if (is_own || becomes_true) delete_element(draft, service, location, result);
   }
@@ -92,6 +94,9 @@ void remove_part(edit::Draft& draft, const cib::Document& original, const Servic
   if (!edit::vip::checks_of(original, id).empty()) {
     edit::vip::set_checks(draft, id, {});
     result.warnings.push_back(msg::service_ownership::address_checks_deleted(id));
+    // The tracker is deleted with its last check.
+    for (auto& warning : edit::remove_lost_references(draft))
+      if (std::ranges::count(result.warnings, warning) == 0) result.warnings.push_back(std::move(warning));
   }
   if (id == service.gateway_id) delete_gateway_rules(draft, service, result);
   const auto top_id = top_level_id(draft.document(), id);

@@ -13,6 +13,7 @@
 #include "resmgr/cib/node_membership.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/lost_references.hpp"
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/vip/quorum_settings.hpp"
 #include "resmgr/model/vip_score.hpp"
@@ -194,6 +195,16 @@ std::string instance_of(const cib::Document& document, const std::string& id) {
 
 bool is_imported(const cib::Document& document, const std::string& id) { return !instance_of(document, id).empty(); }
 
+std::vector<UserMessage> removal_warnings(const cib::Document& document, const std::string& id) {
+  Draft draft(document);
+  const auto constraints = draft.section("constraints");
+  remove_by_id(constraints, tracker_order_id(instance_of(document, id)));
+  for (const auto& location : document.section("constraints").children("rsc_location"))
+    if (xml::attribute_or(location, "rsc") == id) remove_by_id(constraints, id_of(location));
+  if (const auto resource = find_resource(draft.document(), id)) resource->parent().remove_child(*resource);
+  return remove_lost_references(draft);
+}
+
 void detach_imported_address(Draft& draft, const std::string& instance, const std::string& id) {
   const auto removed = xml::find(draft.section("resources"), "primitive", id);
   const auto address = cib::ResourceView(removed).parameter("ip");
@@ -223,7 +234,7 @@ void detach_imported_address(Draft& draft, const std::string& instance, const st
 }
 
 void remove_imported_instance(Draft& draft, const std::string& id) {
-  auto resources = draft.section("resources"), constraints = draft.section("constraints");
+  const auto resources = draft.section("resources");
   // The tracker has one set for the common parameters and one for each node. `drop` edits all of them.
   const auto tracker = xml::find(resources, "primitive", vip_score::import_tracker);
   auto names = words(parameters_of(draft.document(), vip_score::import_tracker)["members-" + id]);
@@ -261,10 +272,7 @@ void remove_imported_instance(Draft& draft, const std::string& id) {
       obsolete.push_back(name);
   for (const auto& name : obsolete) {
     remove_by_id(resources, name);
-    std::vector<std::string> constraint_ids;
-    for (const auto& location : constraints.children("rsc_location"))
-      if (xml::attribute_or(location, "rsc") == name) constraint_ids.push_back(id_of(location));
-    for (const auto& one : constraint_ids) remove_by_id(constraints, one);
+    restrict_clone_to_nodes(draft, name, {});
   }
 }
 

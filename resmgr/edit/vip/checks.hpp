@@ -41,6 +41,9 @@ inline constexpr const char* vip_check_attribute = "relevo-vip-check";
 [[nodiscard]] std::string instance_of(const cib::Document& document, const std::string& id);
 /// Returns whether the primitive or group represents an imported keepalived instance.
 [[nodiscard]] bool is_imported(const cib::Document& document, const std::string& id);
+/// Names what the deletion of an address or its group takes from other resources, tags and ACL roles.
+/// The location constraints of the address mean nothing without it, so they get no warning.
+[[nodiscard]] std::vector<UserMessage> removal_warnings(const cib::Document& document, const std::string& id);
 /// Prepares the removal of the primitive `id` from an imported instance that has other addresses.
 /// The tracker no longer waits for this address before it calls the notify scripts. Another address of the group
 /// receives its stickiness.

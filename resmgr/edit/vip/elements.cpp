@@ -7,6 +7,7 @@
 
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/vip/quorum_settings.hpp"
+#include "resmgr/model/vip_score.hpp"
 
 namespace relevo::edit::vip {
 
@@ -21,6 +22,27 @@ std::string sanitize_id(const std::string& name) {
   const bool has_valid_start = !out.empty() && (std::isalpha(static_cast<unsigned char>(out[0])) != 0 || out[0] == '_');
   return has_valid_start ? out : "vip-" + out;
 }
+
+void restrict_clone_to_nodes(Draft& draft, const std::string& clone, const std::map<std::string, Pairs>& by_node) {
+  auto constraints = draft.section("constraints");
+  const auto prefix = clone + "-on-";
+  std::set<std::string> wanted;
+  for (const auto& [server, pairs] : by_node) {
+    const auto id = prefix + server;
+    auto constraint = element(constraints, "rsc_location", id);
+    for (const auto& [name, value] : {std::pair{"rsc", clone}, {"node", server}, {"score", std::string("0")}})
+      xml::set_attribute(constraint, name, value);
+    xml::set_attribute(constraint, "resource-discovery", "exclusive");
+    wanted.insert(id);
+  }
+  std::vector<std::string> obsolete;
+  for (const auto& one : constraints.children("rsc_location"))
+    if (xml::attribute_or(one, "rsc") == clone && id_of(one).starts_with(prefix) && !wanted.contains(id_of(one)))
+      obsolete.push_back(id_of(one));
+  for (const auto& id : obsolete) remove_by_id(constraints, id);
+}
+
+std::string tracker_order_id(const std::string& instance) { return instance + "-then-" + vip_score::import_tracker; }
 
 std::string clone_of(const std::string& tracker) { return tracker + "-clone"; }
 

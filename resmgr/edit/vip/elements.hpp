@@ -20,11 +20,17 @@ void remove_by_id(pugi::xml_node parent, const std::string& id);
 [[nodiscard]] std::string sanitize_id(const std::string& name);
 /// Creates or updates a clone of ocf:relevo:tracker, with the given parameters for each node. Returns its primitive.
 pugi::xml_node set_tracker(Draft& draft, const std::string& id, const std::map<std::string, Pairs>& by_node);
+/// Lets a clone run only on the nodes in `by_node`, with the location constraints `CLONE-on-NODE`.
+/// With `resource-discovery=exclusive`, other nodes are not probed. An identical route or service that exists there
+/// for another reason is therefore not stopped. An empty map removes those constraints.
+void restrict_clone_to_nodes(Draft& draft, const std::string& clone, const std::map<std::string, Pairs>& by_node);
 /// Returns the ID of the clone that contains the primitive with this ID.
 [[nodiscard]] std::string clone_of(const std::string& tracker);
 /// Returns the group ID for an instance that was first imported with a single address.
 /// The primitive of that address keeps the instance name as its ID, because renaming it would restart it.
 [[nodiscard]] std::string converted_group_id(const std::string& instance);
+/// Returns the ID of the constraint that orders an imported instance and the import's tracker.
+[[nodiscard]] std::string tracker_order_id(const std::string& instance);
 
 /// Sets the OCF agent of a primitive. Adds a monitor with an interval of 10 s if the primitive has no operations.
 void set_primitive(pugi::xml_node primitive, const char* provider, const char* type);

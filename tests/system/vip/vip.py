@@ -56,7 +56,9 @@ def check_service(lab):
     expect(lab.owners(ADDRESS) == ["nodo2"], "it ends there, too: the address stays and answers")
     start_service(lab, "nodo1")
     lab.wait_owner("nodo1", address=ADDRESS)
-    lab.type("nodo1", f"relevo vip check {ADDRESS}/16 none")
+    lab.sh("nodo1", "relevo", "constraint", "location", "add", "my-rule", "vip-checks-clone", "nodo1.example.com", "5")
+    removal = lab.sh("nodo1", "sh", "-c", f"relevo vip check {ADDRESS}/16 none 2>&1")
+    expect("deletes the constraint 'my-rule'" in removal, "the removal of the last check names the administrator's constraint on the tracker")
     expect("checks" not in shown(lab) and "priorities" not in shown(lab) and lab.owners(ADDRESS) == ["nodo1"], "and nothing is checked any more")
 
 

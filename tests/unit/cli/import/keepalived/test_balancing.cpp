@@ -4,10 +4,14 @@
 
 #include "cli/import/keepalived/balancing.hpp"
 #include "cli/import/keepalived/import_change.hpp"
+#include "common/message/codes/lost_references.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/lost_references.hpp"
 #include "resmgr/edit/removal.hpp"
 #include "resmgr/edit/vip/checks.hpp"
+#include "resmgr/edit/vip/elements.hpp"
+#include "resmgr/model/vip_score.hpp"
 
 using namespace relevo;
 using namespace relevo::cli;
@@ -61,7 +65,29 @@ cib::Document without(const cib::Document& document, const std::string& id) {
   const auto left = after(document, std::move(change.operations));
   edit::Draft draft(left);
   edit::vip::remove_imported_instance(draft, id);
+  CHECK(edit::remove_lost_references(draft).empty());
   return after(left, draft.operations());
+}
+
+/// Adds a ban of the load balancer, a colocation of the two instances, and a tag of one, as an administrator would.
+cib::Document with_own_references(const cib::Document& document) {
+  edit::Draft draft(document);
+  const auto add = [&draft](const char* section, const std::string& text) {
+    REQUIRE(draft.section(section).append_buffer(text.data(), text.size()));
+  };
+  add("constraints",
+      "<rsc_location id='my-ban' rsc='" + edit::vip::clone_of(vip_score::balancer) +
+          "' node='nodo2' score='-INFINITY'/><rsc_colocation id='apart' rsc='A' with-rsc='B' score='-5'/>");
+  add("tags", "<tag id='mine'><obj_ref id='B'/></tag>");
+  return after(document, draft.operations());
+}
+
+template <typename Messages>
+std::set<std::string> named_in(const Messages& warnings) {
+  std::set<std::string> names;
+  for (const auto& warning : warnings)
+    names.insert(warning.argument(warning.is(msg::lost_references::constraint_deleted) ? "constraint" : "tag").text());
+  return names;
 }
 
 }  // namespace
@@ -100,4 +126,32 @@ TEST_CASE("keepalived: removing a virtual IP manually also removes its imported 
   const auto none = without(one, "B");
   CHECK(none.section("resources").first_child().empty());
   CHECK(none.section("constraints").first_child().empty());
+}
+
+TEST_CASE("keepalived: an import keeps the administrator's references, or names those that it deletes",
+          "[keepalived]") {
+  const auto plan = pair_plan(balancing);
+  const auto imported = with_own_references(after(two_nodes(), build_import_change(two_nodes(), plan).operations));
+  CHECK(build_import_change(imported, plan).operations.empty());
+
+  const auto without_balancer = build_import_change(imported, pair_plan(""));
+  CHECK(named_in(without_balancer.warnings) == std::set<std::string>{"my-ban"});
+  CHECK(edit::id_exists(after(imported, without_balancer.operations), "apart"));
+
+  const auto nothing = make_plan({}, false);
+  const auto removal = build_import_change(imported, nothing);
+  CHECK(named_in(removal.warnings) == std::set<std::string>{"apart", "mine", "my-ban"});
+  const auto emptied = after(imported, removal.operations);
+  const auto restored = after(emptied, undo_operations(emptied, imported, nothing));
+  for (const auto* id : {"apart", "mine", "my-ban"}) {
+    CHECK_FALSE(edit::id_exists(emptied, id));
+    CHECK(edit::id_exists(restored, id));
+  }
+}
+
+TEST_CASE("keepalived: the removal of an address names only the administrator's references", "[keepalived]") {
+  const auto imported = after(two_nodes(), build_import_change(two_nodes(), pair_plan(balancing)).operations);
+  CHECK(edit::vip::removal_warnings(imported, "B").empty());
+  CHECK(named_in(edit::vip::removal_warnings(with_own_references(imported), "B")) ==
+        std::set<std::string>{"apart", "mine"});
 }

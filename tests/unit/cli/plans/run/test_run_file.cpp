@@ -3,6 +3,7 @@
 
 #include "cli/plans/run/agreement.hpp"
 #include "cli/plans/run/configuration.hpp"
+#include "common/message/codes/lost_references.hpp"
 #include "common/message/codes/run.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/resource_view.hpp"
@@ -82,6 +83,20 @@ TEST_CASE("removing an address from the file of 'relevo run' leaves nothing of i
   for (const auto* section : {"resources", "constraints"})
     CHECK(xml::print(draft.document().section(section)) == xml::print(fresh.section(section)));
   CHECK(was_replaced(draft.document(), digest_of(shared_text(before))));
+}
+
+TEST_CASE("an administrator's constraint on a removed address or tracker does not block the file of 'relevo run'") {
+  const auto before = file_with(two_nodes, "[10.0.0.9, {address: 10.0.0.7, checks: tcp 80}]").value();
+  const auto document = first_cib(before, FirstCib::with_addresses, in_subnet, {}).value();
+  constexpr std::string_view own_constraints =
+      "<rsc_colocation id='apart' rsc='address-10.0.0.9' with-rsc='address-10.0.0.7' score='-5'/>"
+      "<rsc_location id='my-ban' rsc='vip-checks-clone' node='b' score='-INFINITY'/>";
+  REQUIRE(document.section("constraints").append_buffer(own_constraints.data(), own_constraints.size()));
+  edit::Draft draft(document);
+  CHECK(write_file(draft, file_with(two_nodes).value(), in_subnet, edit::vip::CheckForm::script) ==
+        std::vector{msg::lost_references::constraint_deleted("apart", "address-10.0.0.7"),
+                    msg::lost_references::constraint_deleted("my-ban", "vip-checks-clone")});
+  CHECK(cib::apply(document, {draft.operations(), "a", "run", "root", WallTime{1}}).has_value());
 }
 
 TEST_CASE("a file is applied only if it is new, all online nodes have it, and the cluster keeps its quorum") {

@@ -5,6 +5,7 @@
 #include "cli/plans/service/lifecycle.hpp"
 #include "cli/plans/service/ownership.hpp"
 #include "cli/plans/service/removal.hpp"
+#include "common/message/codes/lost_references.hpp"
 #include "common/message/codes/service_ownership.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/resource_view.hpp"
@@ -15,6 +16,7 @@
 namespace relevo::cli::service {
 namespace {
 
+namespace lost = msg::lost_references;
 namespace say = msg::service_ownership;
 
 constexpr LocalTime ownership_time{{1766000100}, std::chrono::seconds(0)};
@@ -152,7 +154,7 @@ TEST_CASE("service ownership: no colocation of the administrator adds an address
   CHECK(
       (cluster.app().is_recorded && cluster.app().address_ids == Names{"vip"} && cluster.app().constraint_ids == own));
   cluster.remove_app();
-  CHECK(cluster.has_said(say::constraint_deleted(id, everywhere ? "app-clone" : "app-service")));
+  CHECK(cluster.has_said(lost::constraint_deleted(id, everywhere ? "app-clone" : "app-service")));
   CHECK(cluster.last.warnings.size() == (everywhere ? 3U : 2U));
 }
 
@@ -242,13 +244,13 @@ TEST_CASE("service ownership: the end of the clone redirects or names everything
   CHECK(xml::child(cluster.find("web"), "obj_ref", "app-service"));
   CHECK(cluster.meta("app", "priority") == "7");
   CHECK(cluster.has_said(say::left_behind("pattern", "app-clone", "app-service")));
-  CHECK(cluster.has_said(say::constraint_deleted("cycle", "app-clone")));
-  CHECK(cluster.has_said(say::xpath_names_deleted("path", "app-clone")));
+  CHECK(cluster.has_said(lost::constraint_deleted("cycle", "app-clone")));
+  CHECK(cluster.has_said(lost::xpath_names_deleted("path", "app-clone")));
   CHECK(cluster.has_said(say::setting_deleted("clone-max", "app-clone")));
   CHECK(cluster.app().address_ids == Names{"vip"});
   CHECK(cluster.attribute("near", "with-rsc") == (has_foreign_member ? "" : "app-service"));
   CHECK(cluster.attribute("may", "reference") == (has_foreign_member ? "" : "app-service"));
-  CHECK(cluster.has_said(say::permission_deleted("may", "app-clone")) == has_foreign_member);
+  CHECK(cluster.has_said(lost::permission_deleted("may", "app-clone")) == has_foreign_member);
   CHECK(cluster.last.warnings.size() == (has_foreign_member ? 6U : 4U));
 }
 
@@ -296,9 +298,9 @@ TEST_CASE("service ownership: a part that an update removes takes nothing with i
       </rsc_order>)");
     cluster.append("tags", R"(<tag id="jobs"><obj_ref id="app-worker"/></tag>)");
     cluster.change({.service = "app", .remove_units = {"worker"}});
-    CHECK(cluster.last.warnings == std::vector{say::constraint_deleted("before", "app-worker"),
-                                               say::removed_from_set("app-worker", "s"),
-                                               say::removed_from_tag("app-worker", "jobs"), say::tag_deleted("jobs")});
+    CHECK(cluster.last.warnings ==
+          std::vector{lost::constraint_deleted("before", "app-worker"), lost::removed_from_set("app-worker", "s"),
+                      lost::removed_from_tag("app-worker", "jobs"), lost::tag_deleted("jobs")});
     CHECK(cluster.app().is_recorded);
   }
   SECTION("an address that remains") {
@@ -323,7 +325,7 @@ TEST_CASE("service ownership: a part that an update removes takes nothing with i
       <expression id="e2" attribute="app-gateway" operation="not_defined"/></rule></rsc_location>)");
     cluster.change({.service = "app", .gateway = "none"});
     CHECK(cluster.last.warnings ==
-          std::vector{say::gateway_rule_stays("likes", "app-gateway"), say::constraint_deleted("ban", "app-gateway")});
+          std::vector{say::gateway_rule_stays("likes", "app-gateway"), lost::constraint_deleted("ban", "app-gateway")});
     CHECK((cluster.find("likes") && !cluster.find("location-app-gateway") && !cluster.find("app-gateway-clone")));
   }
 }
