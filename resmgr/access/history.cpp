@@ -109,7 +109,12 @@ Result<events::Undo> plan_undo_for(const cib::Document& document, const Policy& 
   const auto view = view_of(document, policy), wanted_view = view_of(*wanted, policy);
   auto properties = wanted_view.section("crm_config");
   properties.remove_child(owner_records(wanted_view));
-  if (const auto records = owner_records(view)) properties.append_copy(records);
+  // The records keep their position, because the user may have no right to reorder the property sets.
+  if (const auto records = owner_records(view)) {
+    const auto next =
+        xml::child(properties, "cluster_property_set", xml::attribute_or(xml::next_element(records), "id"));
+    next ? properties.insert_copy_before(records, next) : properties.append_copy(records);
+  }
   undo->operations = {cib::version_guard(document),
                       {cib::Verb::bump, "", ""},
                       {cib::Verb::replace, "configuration", xml::print(wanted_view.configuration())}};

@@ -246,6 +246,11 @@ TEST_CASE("a restricted user can undo a stop that has a recorded owner", "[acl]"
   auto operations = temporary::store_record(cluster.document, {.element_id = "role", .owner = {"n1"}, .current = stop});
   operations.push_back(
       {Verb::create, "//primitive[@id='web']", R"(<meta_attributes id="meta">)" + stop + "</meta_attributes>"});
+  if (GENERATE(false, true)) {
+    // The records already exist, and another property set follows them.
+    cluster.as_root({operations.front()});
+    cluster.as_root({{Verb::create, "crm_config", R"(<cluster_property_set id="later"/>)"}});
+  }
   cluster.as_root(operations);
   REQUIRE(temporary::temporary_stop(cluster.view(), "web"));
   const auto undo = acls::plan_undo_for(cluster.document, cluster.policy(), cluster.history);
