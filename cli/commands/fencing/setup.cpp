@@ -407,7 +407,7 @@ class Setup {
     auto reports = sbd_admin::activate_changes(*cluster, sbd_admin::for_nodes(nodes_, variables), level);
     if (!reports) return pass(reports.error());
     watchdogs_ = std::move(*reports);
-    say("Every node has armed its watchdog.");
+    say("Every node has loaded the watchdog settings.");
     return {};
   }
 
