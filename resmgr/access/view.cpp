@@ -134,7 +134,7 @@ cib::Document view_of(const cib::Document& document, const Policy& policy) {
   cib::complete(view.root());
   add_placeholders(view);
   mask_status(document, view, make_valid(view));
-  temporary::mark_temporary_stops(document, view);
+  temporary::mark_temporary_settings(document, view);
   return view;
 }
 

@@ -9,6 +9,7 @@
 #include "resmgr/manifest/state/compare.hpp"
 #include "resmgr/manifest/state/references.hpp"
 #include "resmgr/manifest/writer.hpp"
+#include "resmgr/temporary/owners.hpp"
 
 namespace relevo::manifest {
 namespace {
@@ -114,8 +115,9 @@ Value exported_value(const Object& object, const cib::Document& document, const 
 }  // namespace
 
 std::string export_manifest(const cib::Document& document) {
-  const auto kept_ids = referenced_ids(document);
-  const auto configuration = document.clone();
+  // A file that had the stop of a running restart would stop that resource for good.
+  const auto configuration = temporary::without_revertible_settings(document);
+  const auto kept_ids = referenced_ids(configuration);
   remove_operational_defaults(configuration, kept_ids);
   const Objects objects(configuration);
   const AgentState state(objects);

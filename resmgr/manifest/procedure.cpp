@@ -51,6 +51,7 @@ Step ApplyProcedure::advance(const Status& outcome, const cib::Document& current
     case Phase::checking:
       return outcome ? after_check(current, conditions) : finish(outcome);
     case Phase::disabling:
+      confirmations_ = temporary::Confirmations(current);
       if (outcome) return enter(Phase::stopping, Step::Kind::wait, options_.rollback_after.value_or(options_.limit));
       return may_retry(outcome) ? enter(Phase::checking, Step::Kind::pause) : finish(outcome);
     case Phase::stopping:
@@ -215,7 +216,11 @@ Step ApplyProcedure::abandon(const Error& error) {
 
 Step ApplyProcedure::after_inspection(const Status& outcome, const cib::Document& current) {
   if (!outcome) return finish_abandoned(outcome);
-  const auto enabled = stop_->reverted(without_own_rollback(current));
+  auto confirmed = plan_.removed_resources;
+  std::erase_if(confirmed, [&](const std::string& id) { return !confirmations_.has_role(current, id); });
+  const auto enabled = stop_->reverted(without_own_rollback(current)).and_then([&](const cib::Document& reverted) {
+    return with_disabled(reverted, confirmed);
+  });
   if (!enabled) return finish_abandoned(pass(enabled.error()));
   auto step = enter(Phase::enabling, Step::Kind::commit);
   step.edit.operations = {replace_configuration(*enabled)};

@@ -8,6 +8,7 @@
 #include "resmgr/manifest/state/rollback.hpp"
 #include "resmgr/manifest/stop_step.hpp"
 #include "resmgr/procedure/step.hpp"
+#include "resmgr/temporary/confirmations.hpp"
 
 namespace relevo::manifest {
 
@@ -85,6 +86,7 @@ class ApplyProcedure final : public procedure::StepMachine {
   ApplyPlan plan_;
   Phase phase_ = Phase::checking;
   std::optional<StopStep> stop_;
+  temporary::Confirmations confirmations_;
   std::vector<std::string> stopped_;
   std::string first_version_;
   RunningResources expected_;

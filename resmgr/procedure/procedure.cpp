@@ -81,7 +81,7 @@ Step Procedure::begin(const cib::Document& document, LocalTime now) {
 
 Step Procedure::after_temporary_commit(const cib::Document& document, LocalTime now, const Outcome& outcome) {
   if (outcome.has_succeeded()) {
-    temporary_->note_owned_roles(document);
+    temporary_->note_owners(document);
     return issue(Step::Kind::wait, Step::Stage::temporary_edit);
   }
   if (outcome.kind == Outcome::Kind::conflict && conflicts_ < conflict_limit) return begin(document, now);

@@ -64,7 +64,7 @@ class RestartRules final : public Rules {
 
   Status check_effect(const Observation& state, const TemporaryEdit& temporary) override {
     if (const auto found = edit::find_resource(state.document(), resource_); !found) return pass(found.error());
-    if (auto is_own = temporary.check_roles_temporary(state.document()); !is_own) return is_own;
+    if (auto is_own = temporary.check_temporary(state.document()); !is_own) return is_own;
     if (const auto active = state.active(resource_, only_node_); !active.empty()) {
       if (auto unchanged = temporary.check_roles_unchanged(state.document()); !unchanged) return unchanged;
       const auto& last = active.back();  // the members of a group stop in reverse order

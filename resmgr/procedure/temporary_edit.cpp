@@ -13,7 +13,6 @@
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/move_constraints.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
-#include "resmgr/temporary/record.hpp"
 
 namespace relevo::procedure {
 namespace {
@@ -111,7 +110,8 @@ void TemporaryEdit::add_constraint(const pugi::xml_node& location) {
   operations_.push_back({cib::Verb::create, "constraints", added_.back().xml});
 }
 
-bool TemporaryEdit::is_unchanged(const cib::Document& current, const Constraint& constraint) {
+bool TemporaryEdit::is_own(const cib::Document& current, const Constraint& constraint) const {
+  if (confirmations_.has_element(current, constraint.id)) return false;
   pugi::xml_document storage;
   const auto created = element_of(constraint.xml, storage), found = find_location(current, constraint.id);
   return std::all_of(created.attributes_begin(), created.attributes_end(), [&](const pugi::xml_attribute& attribute) {
@@ -119,25 +119,17 @@ bool TemporaryEdit::is_unchanged(const cib::Document& current, const Constraint&
   });
 }
 
-void TemporaryEdit::note_owned_roles(const cib::Document& current) {
-  for (auto& role : roles_) role.was_owned = !temporary::temporary_stop(current, role.resource).empty();
-}
-
-bool TemporaryEdit::ChangedRole::is_permanent(const cib::Document& current) const {
-  return was_owned && has_stopped_role(current, resource) && !temporary::temporary_stop(current, resource);
-}
-
 Operations TemporaryEdit::removal(const cib::Document& current) const {
   Operations operations;
   for (const auto& role : roles_) {
-    if (!has_stopped_role(current, role.resource) || role.is_permanent(current)) continue;
+    if (!has_stopped_role(current, role.resource) || confirmations_.has_role(current, role.resource)) continue;
     for (auto& operation : role.previous
                                ? cib::edit::set_meta_attribute(current, role.resource, target_role, *role.previous)
                                : cib::edit::unset_meta_attribute(current, role.resource, target_role))
       operations.push_back(std::move(operation));
   }
   for (const auto& constraint : added_)
-    if (is_unchanged(current, constraint))
+    if (is_own(current, constraint))
       operations.push_back(
           {cib::Verb::remove, "constraints", fmt::format("<rsc_location id=\"{}\"/>", xml::escape(constraint.id))});
   return operations;
@@ -145,9 +137,8 @@ Operations TemporaryEdit::removal(const cib::Document& current) const {
 
 Operations TemporaryEdit::reversal(const cib::Document& current) const {
   auto operations = removal(current);
-  // If another client has changed or deleted the added constraint, the older constraints are out of date.
-  if (!std::ranges::all_of(added_, [&](const Constraint& added) { return is_unchanged(current, added); }))
-    return operations;
+  // If another client has changed, confirmed or deleted the added constraint, the older constraints are out of date.
+  if (!std::ranges::all_of(added_, [&](const Constraint& added) { return is_own(current, added); })) return operations;
   for (const auto& [id, text] : replaced_)
     if (std::ranges::count(added_, id, &Constraint::id) > 0 || !find_location(current, id))
       operations.push_back({cib::Verb::create, "constraints", text});
@@ -161,9 +152,12 @@ Status TemporaryEdit::check_roles_unchanged(const cib::Document& current) const 
   return {};
 }
 
-Status TemporaryEdit::check_roles_temporary(const cib::Document& current) const {
+Status TemporaryEdit::check_temporary(const cib::Document& current) const {
   for (const auto& role : roles_)
-    if (role.is_permanent(current)) return fail(msg::procedure::role_changed(role.resource));
+    if (confirmations_.has_role(current, role.resource)) return fail(msg::procedure::role_changed(role.resource));
+  for (const auto& constraint : added_)
+    if (confirmations_.has_element(current, constraint.id))
+      return fail(msg::procedure::constraint_confirmed(constraint.id));
   return {};
 }
 

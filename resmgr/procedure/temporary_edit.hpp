@@ -8,6 +8,7 @@
 #include "common/base/local_time.hpp"
 #include "common/base/result.hpp"
 #include "resmgr/cib/apply.hpp"
+#include "resmgr/temporary/confirmations.hpp"
 
 namespace relevo::procedure {
 
@@ -17,7 +18,7 @@ using Operations = std::vector<cib::Operation>;
 /// A temporary change to the configuration.
 ///
 /// The operations that remove it are derived from the CIB at that later time. They skip every setting that another
-/// client has changed since, so a procedure never overwrites such a change.
+/// client has changed or set again since, so a procedure never overwrites such a change.
 class TemporaryEdit {
  public:
   /// Sets target-role=Stopped on the resources. Also sets it on each member whose own target-role would keep it
@@ -34,8 +35,8 @@ class TemporaryEdit {
   void add_location(const cib::Document& document, const std::string& wanted_id, const std::string& resource,
                     const std::string& node);
 
-  /// Notes which target-roles have a recorded owner. Call it once the change is committed.
-  void note_owned_roles(const cib::Document& current);
+  /// Notes which settings have a recorded owner. Call it once the change is committed.
+  void note_owners(const cib::Document& current) { confirmations_ = temporary::Confirmations(current); }
 
   /// Returns the operations that make the change.
   [[nodiscard]] const Operations& operations() const { return operations_; }
@@ -45,8 +46,8 @@ class TemporaryEdit {
   [[nodiscard]] Operations reversal(const cib::Document& current) const;
   /// Fails if another client has changed one of the target-roles.
   [[nodiscard]] Status check_roles_unchanged(const cib::Document& current) const;
-  /// Fails if another client has made one of the stops permanent.
-  [[nodiscard]] Status check_roles_temporary(const cib::Document& current) const;
+  /// Fails if another client has made one of the stops or constraints permanent.
+  [[nodiscard]] Status check_temporary(const cib::Document& current) const;
   /// Adds to an error which settings remain, and the commands that remove them.
   [[nodiscard]] Error with_remaining_settings(const Error& cause, bool is_certain) const;
 
@@ -54,10 +55,6 @@ class TemporaryEdit {
   struct ChangedRole {
     std::string resource;
     std::optional<std::string> previous;
-    bool was_owned = false;
-
-    /// Returns whether another client has set the same value, which ends the record of the owner.
-    [[nodiscard]] bool is_permanent(const cib::Document& current) const;
   };
   struct Constraint {
     std::string id, xml;
@@ -65,12 +62,13 @@ class TemporaryEdit {
 
   void set_stopped(const cib::Document& document, const std::string& resource);
   void add_constraint(const pugi::xml_node& location);
-  /// Returns whether the CIB has the constraint as this edit created it.
-  [[nodiscard]] static bool is_unchanged(const cib::Document& current, const Constraint& constraint);
+  /// Returns whether the CIB has the constraint as this edit created it, and no other client has confirmed it.
+  [[nodiscard]] bool is_own(const cib::Document& current, const Constraint& constraint) const;
 
   Operations operations_;
   std::vector<ChangedRole> roles_;
   std::vector<Constraint> added_, replaced_;
+  temporary::Confirmations confirmations_;
 };
 
 }  // namespace relevo::procedure

@@ -62,4 +62,13 @@ std::vector<cib::Operation> keep_stopped(const cib::Document& document, const st
   return operations;
 }
 
+std::vector<cib::Operation> keep_constraints(const cib::Document& document, const std::vector<std::string>& ids) {
+  std::vector<cib::Operation> operations;
+  for (const auto& id : ids)
+    if (const auto constraint = document.section("constraints").find_child_by_attribute("id", id.c_str());
+        constraint && has_record_for(document, id))
+      operations.push_back({cib::Verb::modify, "constraints", recorded_text(constraint)});
+  return operations;
+}
+
 }  // namespace relevo::temporary

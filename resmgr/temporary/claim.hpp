@@ -49,5 +49,8 @@ struct Claim {
 /// A request to stop such a resource would otherwise change nothing, and the cluster could start it again.
 [[nodiscard]] std::vector<cib::Operation> keep_stopped(const cib::Document& document,
                                                        const std::vector<std::string>& resources);
+/// Returns operations that make the temporary values of these constraints permanent.
+[[nodiscard]] std::vector<cib::Operation> keep_constraints(const cib::Document& document,
+                                                           const std::vector<std::string>& ids);
 
 }  // namespace relevo::temporary

@@ -103,6 +103,16 @@ std::optional<std::string> report_ended_owners(const std::vector<Holding>& holdi
   return gone.empty() ? std::nullopt : std::optional(join(gone, " "));
 }
 
+cib::Document without_revertible_settings(const cib::Document& document) {
+  std::vector<cib::Operation> operations;
+  for (const auto& holding : read_holdings(document, {}, {}))
+    if (holding.is_revertible())
+      for (const auto& setting : holding.settings) add_revert(document, setting, operations);
+  if (operations.empty()) return document.clone();
+  auto reverted = cib::apply(document, {operations, "", "", "", {}});
+  return reverted ? std::move(reverted->document) : document.clone();
+}
+
 std::optional<Cleanup> next_cleanup(const cib::Document& document, const std::vector<Holding>& holdings,
                                     bool may_end_moves) {
   // The change has no author, so `relevo undo` skips it.

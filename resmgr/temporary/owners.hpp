@@ -55,6 +55,9 @@ struct Holding {
                                                              const std::string& node, const std::string& boot,
                                                              const std::function<bool(const Owner&)>& has_ended);
 
+/// Returns a copy of the CIB without the settings that the cluster would revert if their owners were gone.
+[[nodiscard]] cib::Document without_revertible_settings(const cib::Document& document);
+
 /// A change that the DC makes.
 struct Cleanup {
   cib::Change change;                 ///< starts with a version guard

@@ -145,11 +145,11 @@ pugi::xml_node temporary_stop(const cib::Document& document, std::string_view re
   return {};
 }
 
-void mark_temporary_stops(const cib::Document& document, const cib::Document& view) {
+void mark_temporary_settings(const cib::Document& document, const cib::Document& view) {
   if (!has_records(document) || has_records(view)) return;
   const auto visible = ownable_elements(view);
   for (const auto& [record, element] : settings_in_force(document)) {
-    if (!is_stop(element) || !visible.contains(record.element_id)) continue;
+    if (!visible.contains(record.element_id)) continue;
     if (!has_records(view))
       xml::set_attribute(view.section("crm_config").append_child("cluster_property_set"), "id",
                          cib::temporary_records_id);

@@ -62,10 +62,10 @@ struct Setting {
 [[nodiscard]] std::vector<Setting> settings_in_force(const cib::Document& document);
 /// Returns the nvpair that stops the resource for a command's own use, or a null node. Also works on a restricted view.
 [[nodiscard]] pugi::xml_node temporary_stop(const cib::Document& document, std::string_view resource);
-/// Adds a record without content to the view of a restricted user, for each temporary target role that the view shows.
+/// Adds a record without content to the view of a restricted user, for each temporary setting that the view shows.
 ///
-/// The records themselves are hidden from such a user, whose commands must still recognize a temporary stop.
-void mark_temporary_stops(const cib::Document& document, const cib::Document& view);
+/// The records themselves are hidden from such a user, whose commands must still recognize a temporary setting.
+void mark_temporary_settings(const cib::Document& document, const cib::Document& view);
 
 /// Returns the operations that add a record, or replace the one for the same element.
 [[nodiscard]] std::vector<cib::Operation> store_record(const cib::Document& document, const Record& record);

@@ -28,6 +28,7 @@
 #include "resmgr/cib/node_membership.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/temporary/claim.hpp"
+#include "resmgr/temporary/confirmations.hpp"
 
 namespace relevo::cli::hosts {
 namespace {
@@ -88,14 +89,21 @@ Status restart_daemons(const io::Root& root, bool keeps_tenure) {
 }
 
 /// This process makes the change itself, because the cluster records the sender as its owner.
-Status enter_maintenance_mode(const io::Root& root) {
+Result<temporary::Confirmations> enter_maintenance_mode(const io::Root& root) {
   auto session = session::Session::open_for_tool(root.prefix, "");
   if (!session) return pass(session.error());
-  return session->update("crm_attribute", [&]() -> Result<cib::Edit> {
+  const auto entered = session->update("crm_attribute", [&]() -> Result<cib::Edit> {
     return cib::Edit{
         temporary::with_claim(cib::edit::set_cluster_property(session->document(), maintenance_property, "true"),
                               {temporary::Purpose::renewal})};
   });
+  if (!entered) return pass(entered.error());
+  return session->refresh() ? temporary::Confirmations(session->document()) : temporary::Confirmations();
+}
+
+bool is_maintenance_mode_confirmed(const io::Root& root, const temporary::Confirmations& confirmations) {
+  const auto session = session::Session::open_for_tool(root.prefix, "");
+  return session && confirmations.has_maintenance_mode(session->document());
 }
 
 /// Restarts the local daemons in maintenance mode, and then restores the previous value of that property.
@@ -103,12 +111,16 @@ Status restart_in_maintenance_mode(const io::Root& root, bool keeps_tenure) {
   const auto before = run_relevo({"crm_attribute", "--name", maintenance_property, "--query", "--quiet"});
   const auto value = before ? std::string(trim(*before)) : std::string();
   const bool is_on = parse_bool(value).value_or(false);
-  if (!is_on)
-    if (auto entered = enter_maintenance_mode(root); !entered) return entered;
+  const auto confirmations = is_on ? temporary::Confirmations() : enter_maintenance_mode(root);
+  if (!confirmations) return pass(confirmations.error());
   if (auto restart_status = restart_daemons(root, keeps_tenure); !restart_status)
     return fail(restart_status.error().kind,
                 msg::hosts::maintenance_mode_left_on(restart_status.error().reason, maintenance_property));
   if (is_on) return {};
+  if (is_maintenance_mode_confirmed(root, *confirmations)) {
+    print_warning(msg::hosts::maintenance_mode_confirmed(maintenance_property));
+    return {};
+  }
   const auto restored = value.empty()
                             ? run_relevo({"crm_attribute", "--name", maintenance_property, "--delete"})
                             : run_relevo({"crm_attribute", "--name", maintenance_property, "--update", value});

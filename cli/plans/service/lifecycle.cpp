@@ -23,6 +23,7 @@
 #include "resmgr/procedure/sequence.hpp"
 #include "resmgr/scheduler/input/evaluated.hpp"
 #include "resmgr/temporary/claim.hpp"
+#include "resmgr/temporary/confirmations.hpp"
 
 namespace relevo::cli::service {
 namespace {
@@ -56,17 +57,20 @@ struct RoleEdit {
     auto change = draft.operations();
     if (is_for_restart)
       return temporary::with_claim(std::move(change), {temporary::Purpose::restart, detached->definition.name});
-    if (stops) std::ranges::move(temporary::keep_stopped(document, primitives), std::back_inserter(change));
+    if (!stops) return change;
+    // A running restart may have made the same changes for its own use.
+    std::ranges::move(temporary::keep_stopped(document, primitives), std::back_inserter(change));
+    if (detached != nullptr)
+      std::ranges::move(temporary::keep_constraints(draft.document(), detached->constraint_ids),
+                        std::back_inserter(change));
     return change;
   }
 
-  /// Returns the part of a sequence that commits the edit.
-  [[nodiscard]] procedure::Part commit() const {
-    return procedure::derived_step([self = *this](const cib::Document& document) {
-      auto change = self.operations(document);
-      return change.empty() ? Step{}
-                            : Step{.kind = Step::Kind::commit, .edit = {std::move(change), cib::Guard::configuration}};
-    });
+  /// Returns the step that commits the edit.
+  [[nodiscard]] Step commit(const cib::Document& document) const {
+    auto change = operations(document);
+    return change.empty() ? Step{}
+                          : Step{.kind = Step::Kind::commit, .edit = {std::move(change), cib::Guard::configuration}};
   }
 
  private:
@@ -156,7 +160,7 @@ class Lifecycle final : public procedure::StepMachine {
                               ? RoleEdit{state.now(), parts_, true, service_to_detach(document, conditions)}
                               : RoleEdit{state.now(), own_resources(document), false, &subject()};
       previewed_ = change.operations(document);
-      commit_and_wait(change);
+      commit_and_wait(commit_part(change));
       if (change.stops && change.detached != nullptr) warnings_.push_back(msg::service_lifecycle::detached(name()));
       return {};
     }
@@ -210,12 +214,12 @@ class Lifecycle final : public procedure::StepMachine {
       const bool detaches = node == before_.node && detach.detached != nullptr;
       const auto detaching = detaches ? detach.operations(document) : procedure::Operations();
       if (detaches) {
-        commit_and_wait(detach, attach.commit());
+        commit_and_wait(commit_part(detach), attach_part(attach));
         restart_commits_.push_back(detaching);
       }
       if (auto added = restart(subject().clone_id, node); !added) return added;
       if (!detaches) continue;
-      commit_and_wait(attach);
+      commit_and_wait(attach_part(attach));
       const auto detached = cib::apply(document, {detaching, "", "", "", state.now().at});
       if (!detached) return pass(detached.error());
       restart_commits_.push_back(attach.operations(detached->document));
@@ -232,10 +236,29 @@ class Lifecycle final : public procedure::StepMachine {
     return edits;
   }
 
-  void commit_and_wait(const RoleEdit& change, procedure::Part revert = nullptr) {
-    steps_.add(change.commit(), std::move(revert));
-    steps_.add(
-        procedure::derived_step([](const cib::Document& /*document*/) { return Step{.kind = Step::Kind::wait}; }));
+  static procedure::Part commit_part(const RoleEdit& change) {
+    return procedure::derived_step([change](const cib::Document& document) { return change.commit(document); });
+  }
+
+  /// Returns the part that ends the detachment of a restart. It keeps what the administrator has stopped since.
+  procedure::Part attach_part(const RoleEdit& attach) {
+    return procedure::derived_step([this, attach](const cib::Document& document) {
+      // The addresses would stop if they followed a stopped clone. `service start` attaches them again.
+      if (const auto unit = resource_element(document, subject().unit_id);
+          unit && scheduler::EvaluatedResource(unit, attach.now).is_disabled())
+        return Step{};
+      auto change = attach;
+      std::erase_if(change.primitives, [&](const std::string& id) { return confirmations_.has_role(document, id); });
+      return change.commit(document);
+    });
+  }
+
+  void commit_and_wait(procedure::Part change, procedure::Part revert = nullptr) {
+    steps_.add(std::move(change), std::move(revert));
+    steps_.add(procedure::derived_step([this](const cib::Document& document) {
+      confirmations_ = temporary::Confirmations(document);
+      return Step{.kind = Step::Kind::wait};
+    }));
   }
 
   /// Returns what a start enables. An address in a foreign group is left out, because that whole group would start.
@@ -329,7 +352,8 @@ class Lifecycle final : public procedure::StepMachine {
   Names parts_;  ///< the file system, the units and the health checks
   std::set<UserMessage> old_failures_;
   procedure::Sequence steps_;
-  procedure::Operations previewed_;  ///< the edit that affects the clients
+  temporary::Confirmations confirmations_;  ///< since the last edit of the roles
+  procedure::Operations previewed_;         ///< the edit that affects the clients
   std::vector<procedure::Operations> restart_commits_;
   Duration wait_limit_ = 1min;
   std::vector<UserMessage> info_, warnings_;  ///< for the next step

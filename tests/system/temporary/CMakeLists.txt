@@ -1,1 +1,2 @@
 relevo_system_test(temporary_settings temporary_settings.py IMPORTS api page services)
+relevo_system_test(confirmed_settings confirmed_settings.py IMPORTS services)

@@ -1,2 +1,2 @@
 relevo_test(unit_temporary SOURCES test_owners.cpp
-  DEPS relevo_resmgr_temporary relevo_resmgr_procedure relevo_resmgr_access)
+  DEPS relevo_resmgr_temporary relevo_resmgr_procedure relevo_resmgr_access relevo_resmgr_manifest)

@@ -10,6 +10,7 @@
 #include "resmgr/edit/enable_manage.hpp"
 #include "resmgr/edit/move_constraints.hpp"
 #include "resmgr/edit/update.hpp"
+#include "resmgr/manifest/manifest.hpp"
 #include "resmgr/procedure/deletion.hpp"
 #include "resmgr/procedure/move.hpp"
 #include "resmgr/procedure/restart.hpp"
@@ -150,6 +151,29 @@ TEST_CASE("owners: a running restart does not start what the administrator has d
   run.advance();
   CHECK(run.failed_with(msg::procedure::role_changed));
   CHECK(run.role_of("web") == "Stopped");
+}
+
+TEST_CASE("owners: a running move keeps the constraint that the administrator has set again", "[temporary]") {
+  OwnedRun run(procedure::move({"web", "n2"}));
+  run.commit_first_edit();
+  run.advance();
+  run.send(edit::prefer({run.document}, edit::MoveRequest{"web", "n2"}).operations, 8);
+  REQUIRE_FALSE(has_records(run.document));
+  run.record("web", "n1", "stop");
+  run.record("web", "n2", "start");
+  run.advance();
+  CHECK(run.step.kind == test::ProcedureRun::Kind::wait);
+  CHECK_THAT(run.constraints(), Catch::Contains("cli-prefer-web"));
+}
+
+TEST_CASE("owners: an export has the stop of a deletion, but not that of a restart", "[temporary]") {
+  const bool is_restart = GENERATE(true, false);
+  OwnedRun run(is_restart ? procedure::restart("web") : procedure::deletion({"web"}));
+  const auto before = manifest::export_manifest(run.document);
+  run.commit_first_edit();
+  const auto during = manifest::export_manifest(run.document);
+  CHECK((during.find("Stopped") == std::string::npos) == is_restart);
+  if (is_restart) CHECK(during == before);
 }
 
 TEST_CASE("owners: a user who cannot read the records can make a stop permanent", "[temporary]") {
