@@ -102,6 +102,14 @@ std::vector<cib::Operation> record_operations(const cib::Document& document, con
     claimed = claimed_records(document, after, known, intent, blank);
   }
 
+  // A replacement of the properties drops the records, but it does not confirm their settings.
+  const auto elements = ownable_elements(after);
+  for (const auto& setting : settings_in_force(document))
+    if (const auto& id = setting.record.element_id; !has_record_for(after, id) && !intent.written_ids.contains(id) &&
+                                                    elements.contains(id) &&
+                                                    xml::equal(elements.at(id), setting.element))
+      claimed.emplace(id, setting.record);
+
   std::vector<std::string> kept;
   for (const auto& [id, record] : records_in_force(after)) {
     // A record that was out of date must not apply again when the administrator happens to set the same value.

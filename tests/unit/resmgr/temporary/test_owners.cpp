@@ -166,6 +166,15 @@ TEST_CASE("owners: a running move keeps the constraint that the administrator ha
   CHECK_THAT(run.constraints(), Catch::Contains("cli-prefer-web"));
 }
 
+TEST_CASE("owners: a replacement of the properties does not end a record", "[temporary]") {
+  OwnedRun run(procedure::move({"web", "n2"}));
+  const auto properties = xml::print(run.document.section("crm_config"));
+  run.commit_first_edit();
+  run.send({{cib::Verb::replace, "crm_config", properties}}, 8);
+  REQUIRE(run.holdings().size() == 1);
+  CHECK(run.holdings().front().owner.pid == 7);
+}
+
 TEST_CASE("owners: an export has the stop of a deletion, but not that of a restart", "[temporary]") {
   const bool is_restart = GENERATE(true, false);
   OwnedRun run(is_restart ? procedure::restart("web") : procedure::deletion({"web"}));
