@@ -39,6 +39,15 @@ std::vector<pugi::xml_node> resource_elements(const cib::Document& document) {
   return elements;
 }
 
+/// Removes what a move or a ban of these resources has left, which is not worth a warning.
+void remove_move_constraints(const Draft& draft, const Ids& ids) {
+  auto constraints = draft.document().section("constraints");
+  std::vector<pugi::xml_node> obsolete;
+  for (const auto& location : constraints.children("rsc_location"))
+    if (id_of(location).starts_with("cli-") && refers_to_any(location, ids)) obsolete.push_back(location);
+  for (const auto& location : obsolete) constraints.remove_child(location);
+}
+
 }  // namespace
 
 std::vector<pugi::xml_node> permissions_with_xpath_to(const cib::Document& document, const Ids& ids) {
@@ -81,8 +90,10 @@ std::vector<UserMessage> remove_lost_references(Draft& draft) {
     by_outermost[id_of(outermost)].insert(id_of(element));
   }
   std::vector<UserMessage> warnings;
-  for (const auto& [deleted, ids] : by_outermost)
+  for (const auto& [deleted, ids] : by_outermost) {
+    remove_move_constraints(draft, ids);
     std::ranges::move(remove_lost_references(draft, ids, deleted), std::back_inserter(warnings));
+  }
   return warnings;
 }
 

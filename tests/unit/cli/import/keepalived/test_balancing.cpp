@@ -69,7 +69,7 @@ cib::Document without(const cib::Document& document, const std::string& id) {
   return after(left, draft.operations());
 }
 
-/// Adds a ban of the load balancer, a colocation of the two instances, and a tag of one, as an administrator would.
+/// Adds a ban of the load balancer, a colocation of the two instances, and a move and a tag of one.
 cib::Document with_own_references(const cib::Document& document) {
   edit::Draft draft(document);
   const auto add = [&draft](const char* section, const std::string& text) {
@@ -78,6 +78,7 @@ cib::Document with_own_references(const cib::Document& document) {
   add("constraints",
       "<rsc_location id='my-ban' rsc='" + edit::vip::clone_of(vip_score::balancer) +
           "' node='nodo2' score='-INFINITY'/><rsc_colocation id='apart' rsc='A' with-rsc='B' score='-5'/>");
+  add("constraints", "<rsc_location id='cli-prefer-B' rsc='B' node='nodo2' score='INFINITY'/>");
   add("tags", "<tag id='mine'><obj_ref id='B'/></tag>");
   return after(document, draft.operations());
 }
