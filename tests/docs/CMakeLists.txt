@@ -27,6 +27,8 @@ add_tutorial_test(postgresql tutorial-postgresql.md /usr/lib/ocf/resource.d/hear
 add_tutorial_test(resources resources.md ping:iputils-ping)
 add_tutorial_test(shared_storage shared-storage.md /usr/lib/ocf/resource.d/heartbeat/Filesystem:resource-agents
   mkfs.ext4:e2fsprogs fuser:psmisc)
+add_tutorial_test(alerts alerts.md curl:curl)
+add_tutorial_test(deploy deploy.md nginx:nginx-light curl:curl /lib/systemd/systemd:systemd)
 add_tutorial_test(fencing fencing.md)
 add_tutorial_test(firewalls firewalls.md firewall-cmd:firewalld ufw:ufw nft:nftables /lib/systemd/systemd:systemd)
 

@@ -230,7 +230,7 @@ class Programs:
                     yield from self.help_entries([*command, name])
         elif command not in ALIASES_OF_TOOLS and (found := re.match(r"Usage: ((?:relevo|pcs) .*\n(?: +(?:relevo|pcs) .*\n)*)", text)):
             yield re.sub(r"^ *(relevo|pcs) | \[--root DIR\]", "", found[1], flags=re.M), text[found.end() :]
-        elif text.removeprefix("relevo ").startswith(command[0] + " "):  # the format of the pcs manual
+        elif command != ["mon"] and text.removeprefix("relevo ").startswith(command[0] + " "):  # the format of the pcs manual
             for usages, description in re.findall(r"((?:^\S.*\n)+)((?:^ .*\n)*)", text, re.M):
                 yield re.sub(r"^relevo ", "", usages, flags=re.M), dedent(description)
         elif command in ALIASES_OF_TOOLS:

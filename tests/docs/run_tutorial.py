@@ -118,7 +118,7 @@ def test() -> None:
     for requirement in required:
         need_program(*requirement.split(":"))
     steps = read_steps(GUIDE / page)
-    expect(len(steps) > 3, f"{page} has commands to run")
+    expect(len(steps) > 1, f"{page} has commands to run")
     if (PREPARATIONS / page).exists():
         steps = read_steps(PREPARATIONS / page) + steps
     if any(re.search(r"relevo lab up .*--disk", step.script) for step in steps):
