@@ -8,6 +8,7 @@
 
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/node_membership.hpp"
 #include "resmgr/history/node_history.hpp"
 #include "resmgr/history/parsed_entry.hpp"
 #include "resmgr/model/instance_name.hpp"
@@ -382,6 +383,14 @@ void HistoryReader::make_instances() {
   }
 }
 
+/// Returns whether the node has left without a shutdown. Without fencing, such a node is not unclean.
+bool has_failed(const ClusterState& cluster, NodeIndex index) {
+  const auto& node = cluster.nodes[index];
+  if (node.online || node.shutdown || node.kind != NodeKind::cluster) return false;
+  return cib::read_membership(xml::child(cluster.configuration.parent().child("status"), "node_state", node.id))
+      .is_expected;
+}
+
 /// Applies shutdown-lock. Clone instances, bundle replicas, fence devices and connections get no new locks.
 void HistoryReader::read_locks() {
   if (!cluster_.options.is_on("shutdown-lock")) return;
@@ -399,6 +408,8 @@ void HistoryReader::read_locks() {
   for (const auto& history : cluster_.histories) {
     if (history.locked_at.seconds <= 0 || !history.instance || !cluster_.instances[*history.instance].active.empty())
       continue;
+    // The node has returned and then failed. Nothing says that it will return again.
+    if (has_failed(cluster_, history.node)) continue;
     if (limit > Milliseconds(0)) {
       const WallTime end{history.locked_at.seconds + limit.count() / 1000};
       if (end <= cluster_.now) continue;
