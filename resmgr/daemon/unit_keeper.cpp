@@ -16,6 +16,7 @@
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/cib/unit_notices.hpp"
 #include "resmgr/model/instance_name.hpp"
+#include "resmgr/unit_guard/watch/manual_copies.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -84,7 +85,7 @@ void UnitKeeper::run_round() {
   update_guards();
   const auto found = watch_.step(collect_facts(), loop_.now());
   if (found.due) schedule(*found.due - loop_.now());
-  probe_copies(found.copies);
+  probe_copies(found);
   if (!publish(found.notice)) schedule(unit_round_interval);
 }
 
@@ -170,7 +171,9 @@ std::map<std::string, unit_guard::UnitFacts> UnitKeeper::collect_facts() const {
 }
 
 /// The probe records the copy, and the scheduler then recovers the resource as `multiple-active` says.
-void UnitKeeper::probe_copies(const std::vector<std::string>& units) {
+void UnitKeeper::probe_copies(const unit_guard::UnitWatch::Output& found) {
+  auto units = found.copies;
+  units.insert(units.end(), found.manual_copies.begin(), found.manual_copies.end());
   const auto previous = std::exchange(examined_at_, {});
   if (units.empty() || !has_quorum_ || cib::has_notice(controller_.document(), cib::safe_mode_notice)) return;
   std::vector<std::string> resources;
@@ -179,11 +182,15 @@ void UnitKeeper::probe_copies(const std::vector<std::string>& units) {
     const auto count = resources.size();
     const auto& configured = table_->configured.at(unit);
     for (const auto& resource : configured.resources) {
-      if (is_unchanged ||
-          !unit_guard::needs_probe(controller_.document(), io::local_now(), resource, node_, configured.is_guarded))
-        continue;
-      log::write(Level::warning, msg::unit_guard::second_copy(unit, resource));
-      resources.push_back(resource);
+      if (is_unchanged) continue;
+      const auto& document = controller_.document();
+      std::vector<std::string> probes;
+      if (std::ranges::count(found.manual_copies, unit) != 0)
+        probes = unit_guard::probes_for_manual_copy(document, io::local_now(), resource, node_);
+      else if (unit_guard::needs_probe(document, io::local_now(), resource, node_, configured.is_guarded))
+        probes = {resource};
+      if (!probes.empty()) log::write(Level::warning, msg::unit_guard::second_copy(unit, resource));
+      resources.insert(resources.end(), probes.begin(), probes.end());
     }
     // A request can fail, so only a decision against it is remembered.
     if (resources.size() == count) examined_at_[unit] = controller_.version();

@@ -50,7 +50,7 @@ class UnitKeeper {
   void update_guards();
   void trigger_monitor(const std::string& main, const std::string& member);
   [[nodiscard]] std::map<std::string, unit_guard::UnitFacts> collect_facts() const;
-  void probe_copies(const std::vector<std::string>& units);
+  void probe_copies(const unit_guard::UnitWatch::Output& found);
   /// Returns whether the CIB already has this notice.
   bool publish(const std::string& notice);
 

@@ -17,6 +17,7 @@
 #include "resmgr/scheduler/fence_devices/devices.hpp"
 #include "resmgr/scheduler/holds/absent_nodes.hpp"
 #include "resmgr/scheduler/holds/held_actions.hpp"
+#include "resmgr/scheduler/holds/manual_copies.hpp"
 #include "resmgr/scheduler/holds/start_backoff.hpp"
 #include "resmgr/scheduler/plan_lookup.hpp"
 
@@ -189,6 +190,7 @@ void apply_holds(const cib::Document& document, WallTime now, const PlanOptions&
   mark_blocked_placements(plan);
 
   hold_if_active_on_absent_node(document, options.simulated_down_nodes, plan);
+  hold_beside_manual_copies(document, plan);
   if (!options.skip_temporary_holds) delay_failing_starts(document, now, plan);
   hold_after_pause(holds, plan);
   hold_unsafe_activations(holds, plan);

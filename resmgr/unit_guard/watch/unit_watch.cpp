@@ -25,8 +25,9 @@ UnitWatch::Output UnitWatch::step(const std::map<std::string, UnitFacts>& units,
     if (facts.has_guard_failed) report("failure", unit, 0s);
     if (facts.awaits_upgrade) report("upgrade", unit, 1s);
     if (facts.has_permission && !facts.is_running && !facts.awaits_upgrade) report("permission", unit, 3s);
-    if (facts.is_running && !facts.is_expected && report("copy", unit, 500ms) && !facts.has_override)
-      out.copies.push_back(unit);
+    // The notice of a manual copy keeps the cluster from starting another one, so it must not wait.
+    if (facts.is_running && !facts.is_expected && report("copy", unit, facts.has_override ? 0ms : 500ms))
+      (facts.has_override ? out.manual_copies : out.copies).push_back(unit);
   }
   return out;
 }
