@@ -62,8 +62,8 @@ bool has_unresolved_failure(const NodeView& node) {
 
 /// Makes the local stop include the failed resources. Without their stop, the node would be fenced after it has left.
 /// Returns whether it has added any.
-bool assume_failed_resources_active(const NodeView& node, LocalHistory& history, WallTime now) {
-  if (!has_unresolved_failure(node)) return false;
+bool assume_failed_resources_active(StopDuty::Scope scope, const NodeView& node, LocalHistory& history, WallTime now) {
+  if (scope == StopDuty::Scope::active || !has_unresolved_failure(node)) return false;
   // Safe mode does not evaluate the configuration. It has only the previous process's list of unmanaged resources, and
   // that list lacks the ones that were stopped.
   const auto management = node.in_safe_mode ? Management{} : read_management(node.local_view(now));
@@ -74,8 +74,7 @@ bool assume_failed_resources_active(const NodeView& node, LocalHistory& history,
     const std::string name(resource.id());
     if (!awaits_recovery(resource, node) || history.is_active(name)) continue;
     if (!management.is_managed(name) || node.unmanaged.contains(name)) continue;
-    // A stop ends the block of on-fail=block. With fencing, the fence of this node would end it anyway.
-    if ((may_block_any || management.blocked.contains(name)) && !node.replica.is_fencing_enabled()) continue;
+    if ((may_block_any || management.blocked.contains(name)) && scope != StopDuty::Scope::blocked) continue;
     const auto* last = history.last_result(name);
     if (last == nullptr) continue;
     // A live migration to this node does not replace the last result.
@@ -97,18 +96,26 @@ bool is_peer_stopping(const NodeView& node) {
                   has_pending(replica.cib(), replica.uuid_of(member.node));
          });
 }
+
+/// A DC that plans without quorum must learn of the shutdown too. It would otherwise restart what the node stops, and
+/// fence the node for the operations that this interrupts.
+bool has_planning_dc(const Shutdown::Conditions& conditions, const NodeView& node) {
+  const auto& replica = node.replica;
+  const bool plans = replica.may_act() || (!replica.quorum().quorate && !replica.stops_without_quorum());
+  return node.membership.is_connected() && node.sync.is_synced() && plans && !conditions.is_waiting_dc &&
+         !is_dc_in_safe_mode(replica);
+}
+
+bool is_in_sync_round(const NodeView& node) {
+  return node.membership.is_connected() && node.sync.was_synced() && node.sync.round().is_active();
+}
+
+/// Returns whether the cluster can still probe this node, or complete a migration to it.
+bool can_be_probed(const ShutdownFacts& facts) { return (facts.can_hand_over && facts.has_quorum) || facts.awaits_sync; }
 }  // namespace
 
-void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStopper& stopper, LocalHistory& history,
-                       Turn& turn) {
+Shutdown::DcProgress Shutdown::follow_dc(bool can_hand_over, const NodeView& node, Turn& turn) {
   const auto& replica = node.replica;
-  const bool connected = node.membership.is_connected();
-  // The DC normally moves the resources, because only its plan honors constraints that involve other nodes.
-  // A DC that plans without quorum must learn of the shutdown too. It would otherwise restart what the node stops, and
-  // fence the node for the operations that this interrupts.
-  const bool has_dc = replica.may_act() || (!replica.quorum().quorate && !replica.stops_without_quorum());
-  const bool can_hand_over =
-      connected && node.sync.is_synced() && has_dc && !conditions.is_waiting_dc && !is_dc_in_safe_mode(replica);
   const bool is_announced = can_hand_over && replica.is_shutting_down(node.id());
   if (can_hand_over && !is_announced && !std::exchange(has_sent_announcement_, true))
     node.send(NodeShutdown{node.id(), turn.wall}, turn);
@@ -116,65 +123,82 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   // run beside the DC's next plan, and every operation would run twice.
   if (node.unmanaged.size() < std::exchange(unmanaged_count_, node.unmanaged.size()))
     replan_ends_ = turn.now + replan_time;
-  // If the DC is idle while a resource is still active here, the stop has failed.
-  const bool is_dc_finished = (replica.is_idle() && turn.now >= replan_ends_) || waits_for_quorum(replica);
   // A node that left with its resources after the whole time would be fenced.
   if (turn.now <= *began_ + replica.option("shutdown-escalation") / 2 || !waits_for_fence(replica))
     stuck_at_ = turn.now + stuck_time;
   // A fence that is in progress may yet succeed, unless it is suspended for lack of quorum.
-  const bool is_stuck = turn.now >= stuck_at_ && !(replica.may_fence() && replica.fences().has_pending());
-  const bool dc_stop_failed = is_announced && (is_dc_finished || is_stuck);
-  // A node without quorum must not give its watchdog a new reason for a reset.
-  const bool stops_failed =
-      dc_stop_failed || (node.sync.is_synced() && !can_hand_over && (replica.may_act() || !conditions.has_watchdog));
+  const bool is_fencing = replica.may_fence() && replica.fences().has_pending();
+  return {.is_announced = is_announced,
+          .is_finished = (replica.is_idle() && turn.now >= replan_ends_) || waits_for_quorum(replica),
+          .is_stuck = turn.now >= stuck_at_ && !is_fencing};
+}
+
+/// Rule 6. Once the node has left, its history is all that the cluster knows about it.
+bool Shutdown::is_recorded(const ShutdownFacts& facts, DcProgress dc, const NodeView& node,
+                           LocalHistory& history) const {
+  // A sync can begin just before the departure. Its image must then show the announcement and every result.
+  if (is_in_sync_round(node) || (node.membership.is_connected() && facts.is_synced && undelivered_result_))
+    return false;
+  if (!dc.is_announced) return !facts.can_hand_over;
+  if (has_pending(node.replica.cib(), node.uuid())) return false;
+  // The history shows a failed resource as active until its recovery. A node that is stuck has stopped its failed
+  // resources itself, so only those that it must not stop can remain.
+  return dc.is_finished || dc.is_stuck || (history.unsettled().empty() && !has_unresolved_failure(node));
+}
+
+Shutdown::Phase Shutdown::current_phase(const ShutdownFacts& facts, DcProgress dc, const Conditions& conditions,
+                                        const NodeView& node, LocalHistory& history, Instant now) {
+  // The wait bridges two operations of the peer.
+  if (facts.can_hand_over && is_peer_stopping(node)) peer_stops_until_ = now + std::chrono::seconds(1);
+  const auto drained_at = std::exchange(drained_at_, std::nullopt).value_or(now);
+  if (node.has_to_stop() || !history.is_quiet()) return Phase::stopping;
+  // Rules P5 and P6 in docs/internals/safety.md: the history must show every resource that stays here.
+  const bool is_incomplete = conditions.has_arrivals || node.replica.has_incomplete_history(node.id());
+  if (!is_recorded(facts, dc, node, history) || (is_incomplete && can_be_probed(facts))) return Phase::recording;
+  // A successor would not know what a device has done, and would call it again. A node that is off may have none.
+  if (facts.can_hand_over && (conditions.has_fence_calls || conditions.owes_power_on)) return Phase::fencing;
+  // A node that leaves during a short outage is not seen to leave, and the other side would fence it.
+  if (conditions.awaits_lost_node) return Phase::unobserved;
+  drained_at_ = drained_at;
+  // Rule P4: a node that leaves unmanaged resources running needs the other nodes to withdraw its promise.
+  if (conditions.awaits_withdrawal && now < drained_at + withdrawal_time) return Phase::withdrawing;
+  // A peer that has only just returned could not continue alone yet.
+  if (conditions.awaits_witness && now < drained_at + witness_time) return Phase::witness;
+  // A peer that is stopping would need a claim to finish, and its share may be unmounted already.
+  return !node.replica.is_idle() && now < peer_stops_until_ ? Phase::witness : Phase::ready;
+}
+
+void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStopper& stopper, LocalHistory& history,
+                       Turn& turn) {
+  const auto& replica = node.replica;
+  const bool can_hand_over = has_planning_dc(conditions, node);
+  const auto dc = follow_dc(can_hand_over, node, turn);
+  const ShutdownFacts facts{.is_synced = node.sync.is_synced(),
+                            .can_hand_over = can_hand_over,
+                            .has_quorum = replica.may_act(),
+                            .awaits_sync = is_in_sync_round(node) && replica.quorum().quorate,
+                            .has_dc_failed = dc.is_announced && (dc.is_finished || dc.is_stuck),
+                            .has_begun_local_stop = stopper.has_begun(),
+                            .has_watchdog = conditions.has_watchdog,
+                            .has_fencing = replica.is_fencing_enabled()};
+  const auto duty = stop_duty(facts);
   // The replica must show this node's latest stop, or that stop would be repeated.
-  if (stops_failed && !undelivered_result_ && assume_failed_resources_active(node, history, turn.wall))
+  if (!undelivered_result_ && assume_failed_resources_active(duty.scope, node, history, turn.wall))
     stopper.discount_retries();
-  const bool has_resources = node.has_to_stop();
-  // A sync is short, so the node waits for it. The DC then moves the resources in the correct cluster-wide order.
-  const bool is_in_round = connected && node.sync.was_synced() && node.sync.round().is_active();
-  const bool is_syncing = is_in_round && replica.quorum().quorate;
-  if (has_resources && ((!can_hand_over && !is_syncing) || dc_stop_failed || stopper.has_begun()))
+  if (duty.actor == StopDuty::Actor::node && node.has_to_stop())
     stopper.advance(can_hand_over ? msg::controller::stop_by_cluster_failed() : msg::controller::stop_no_other_node(),
                     conditions.is_cut_off, node, history, turn);
-  // The node leaves only after its results have been ordered. Otherwise its history would still show them as pending.
-  // It also waits for the recovery of a failed operation, because the history shows that resource as active until then.
-  // A node that is stuck has stopped its failed resources itself, so only those that it must not stop can remain.
-  const bool is_recovered =
-      is_dc_finished ||
-      (!has_resources && (is_stuck || (history.unsettled().empty() && !has_unresolved_failure(node))));
-  const bool recorded = !is_announced || (is_recovered && !has_pending(replica.cib(), node.uuid()));
-  // The node also waits for a fence device that it has called. Its successor would not know what the device has done,
-  // and would call it again.
-  const bool is_fencing = can_hand_over && conditions.has_fence_calls;
-  // Rules P5 and P6 in docs/internals/safety.md: the history must show every resource that stays here.
-  const bool awaits_probes = ((can_hand_over && replica.may_act()) || is_syncing) &&
-                             (conditions.has_arrivals || replica.has_incomplete_history(node.id()));
-  // A sync can begin just before the departure. Its image must then show the announcement and every result.
-  const bool awaits_delivery =
-      is_in_round || (can_hand_over && !is_announced) || (connected && node.sync.is_synced() && undelivered_result_);
-  // A node that leaves during a short outage is not seen to leave, and the other side would fence it.
-  bool is_drained = !has_resources && history.is_quiet() && recorded && !is_fencing && !awaits_probes &&
-                    !awaits_delivery && !conditions.awaits_lost_node;
-  // Rule P4: a node that leaves unmanaged resources running needs the other nodes to withdraw its promise.
-  drained_at_ = is_drained ? std::optional(drained_at_.value_or(turn.now)) : std::nullopt;
-  if (is_drained && conditions.awaits_withdrawal) {
-    is_drained = turn.now >= *drained_at_ + withdrawal_time;
-    if (is_drained) turn.say(Level::warning, msg::event::withdrawal_timed_out());
-  }
-  // A peer that has only just returned could not continue alone yet.
-  if (is_drained && conditions.awaits_witness) is_drained = turn.now >= *drained_at_ + witness_time;
-  // That peer would need a claim to finish, and its share may be unmounted already. The wait bridges two operations.
-  if (can_hand_over && is_peer_stopping(node)) peer_stops_until_ = turn.now + std::chrono::seconds(1);
-  is_drained = is_drained && (replica.is_idle() || turn.now >= peer_stops_until_);
-  RELEVO_ASSERT(!is_drained || history.actives_without_entries().empty(),
-                "rule P8: the node leaves with an active resource that its history does not show");
   // A resource counts as active here until its migration has ended, even after a successful stop. A node that gave up
   // for that reason would be fenced.
-  if (awaits_probes && conditions.has_arrivals) stopper.discount_retries();
-  const bool out_of_attempts = has_resources && stopper.has_finished_attempts(max_stop_attempts) && history.is_quiet();
+  if (conditions.has_arrivals && can_be_probed(facts)) stopper.discount_retries();
+
+  const bool is_ready = current_phase(facts, dc, conditions, node, history, turn.now) == Phase::ready;
+  RELEVO_ASSERT(!is_ready || history.actives_without_entries().empty(),
+                "rule P8: the node leaves with an active resource that its history does not show");
+  if (is_ready && conditions.awaits_withdrawal) turn.say(Level::warning, msg::event::withdrawal_timed_out());
+  const bool has_given_up = node.has_to_stop() && stopper.has_finished_attempts(max_stop_attempts) && history.is_quiet();
   const bool timed_out = turn.now > *began_ + replica.option("shutdown-escalation");
-  if (is_drained || out_of_attempts || timed_out) finish(timed_out, node, turn);
+  if (is_ready || has_given_up || timed_out) finish(timed_out, node, turn);
 }
 
 void Shutdown::finish(bool timed_out, const NodeView& node, Turn& turn) {

@@ -1,11 +1,13 @@
 // Shuts this node down: has its resources moved or stopped, and decides when the process may exit.
-// docs/internals/controller.md, "Shutdown", describes the steps.
+// docs/internals/shutdown.md describes the phases.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 
 #include "resmgr/controller/node/node_view.hpp"
 #include "resmgr/controller/node/resource_stopper.hpp"
+#include "resmgr/controller/node/stop_duty.hpp"
 
 namespace relevo::controller {
 
@@ -16,6 +18,7 @@ class Shutdown {
   struct Conditions {
     bool is_cut_off = false;         ///< see CutOffPolicy::is_cut_off()
     bool has_fence_calls = false;    ///< this node has called a fence device, and that fence has not ended
+    bool owes_power_on = false;      ///< see PowerRestorer::owes_first_attempt()
     bool has_arrivals = false;       ///< see Arrivals::has_any()
     bool awaits_withdrawal = false;  ///< see WatchdogGuard::awaits_withdrawal()
     bool is_waiting_dc = false;  ///< this node is the DC, and does not plan yet; see CutOffPolicy::waits_for_others()
@@ -48,6 +51,30 @@ class Shutdown {
   [[nodiscard]] bool is_in_progress() const { return has_begun() && !is_finished_; }
 
  private:
+  /// What the node waits for. A new event can return it to an earlier phase.
+  enum class Phase : std::uint8_t {
+    stopping,     ///< a managed resource is active, or an operation is running
+    recording,    ///< the other members do not know the final state of this node yet
+    fencing,      ///< a fence that this node carries out has not ended
+    unobserved,   ///< a lost node would not see the departure
+    withdrawing,  ///< the other nodes have not stored the withdrawal of the watchdog promise
+    witness,      ///< the peer could not claim the witness's vote yet, or still needs this node's
+    ready,
+  };
+  /// How far the DC has come with this node's resources.
+  struct DcProgress {
+    bool is_announced = false;  ///< the DC knows of the shutdown
+    bool is_finished = false;   ///< the DC will do nothing more
+    bool is_stuck = false;      ///< the DC has waited too long for the fence of another node
+  };
+
+  /// Sends NodeShutdown if the DC does not know of the shutdown, and returns the DC's progress.
+  DcProgress follow_dc(bool can_hand_over, const NodeView& node, Turn& turn);
+  [[nodiscard]] bool is_recorded(const ShutdownFacts& facts, DcProgress dc, const NodeView& node,
+                                 LocalHistory& history) const;
+  /// Returns the first phase whose wait has not ended.
+  Phase current_phase(const ShutdownFacts& facts, DcProgress dc, const Conditions& conditions, const NodeView& node,
+                      LocalHistory& history, Instant now);
   void finish(bool timed_out, const NodeView& node, Turn& turn);
 
   std::optional<Instant> began_;
