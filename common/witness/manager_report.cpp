@@ -10,16 +10,17 @@
 namespace relevo::witness {
 
 std::string to_command(const ManagerReport& report) {
-  return fmt::format("witness-manager {:d} {:d} {:d} {:d} {} {} {:d}", report.is_leaving, report.has_fencing,
+  return fmt::format("witness-manager {:d} {:d} {:d} {:d} {} {} {:d} {:d} {:d}", report.is_leaving, report.has_fencing,
                      report.is_in_sync, report.needs_vote, report.active_resources, report.confirmed_sync,
-                     report.has_changed_alone);
+                     report.has_changed_alone, report.cannot_serve, report.peers_need_quorum);
 }
 
 std::optional<ManagerReport> parse_manager_report(std::string_view command) {
   const auto parts = words(command);
-  std::array<std::uint64_t, 7> numbers{};
-  if (parts.size() <= numbers.size() || parts[0] != "witness-manager") return std::nullopt;
-  for (std::size_t i = 0; i < numbers.size(); ++i) {
+  constexpr std::size_t numbers_of_0_4 = 7;
+  std::array<std::uint64_t, 9> numbers{};
+  if (parts.size() <= numbers_of_0_4 || parts[0] != "witness-manager") return std::nullopt;
+  for (std::size_t i = 0; i < numbers.size() && i + 1 < parts.size(); ++i) {
     const auto number = parse_uint(parts[i + 1]);
     if (!number) return std::nullopt;
     numbers.at(i) = *number;
@@ -30,7 +31,9 @@ std::optional<ManagerReport> parse_manager_report(std::string_view command) {
                        .needs_vote = numbers[3] != 0,
                        .active_resources = static_cast<std::uint32_t>(numbers[4]),
                        .confirmed_sync = numbers[5],
-                       .has_changed_alone = numbers[6] != 0};
+                       .has_changed_alone = numbers[6] != 0,
+                       .cannot_serve = numbers[7] != 0,
+                       .peers_need_quorum = numbers[8] != 0};
 }
 
 }  // namespace relevo::witness

@@ -1,4 +1,4 @@
-// What the resource manager tells its membership daemon in a cluster with a witness.
+// What the resource manager tells its membership daemon. Only the last two fields apply without a witness.
 #pragma once
 
 #include <cstdint>
@@ -21,6 +21,8 @@ struct ManagerReport {
   /// The last WitnessView::sync_request since which this node has stored a CIB with all changes of both nodes.
   std::uint64_t confirmed_sync = 0;
   bool has_changed_alone = false;  ///< the configuration has changed since this node was last in a ring with its peer
+  bool cannot_serve = false;       ///< the node runs no service and could start none
+  bool peers_need_quorum = false;  ///< a node without quorum starts no resource
   bool operator==(const ManagerReport&) const = default;
 };
 

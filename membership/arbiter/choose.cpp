@@ -16,6 +16,7 @@ struct Partition {
   std::size_t connected = 0;
   bool holds = false;
   bool has_carrier = false;
+  std::size_t cannot_serve = 0;  ///< the number of nodes that report so
 };
 
 /// Returns the first inconsistency between the reports, if there is one.
@@ -42,6 +43,7 @@ std::vector<Partition> partitions(const Seats& seats) {
     p.ring = seat.report.ring;
     p.members = seat.report.members;
     ++p.connected;
+    p.cannot_serve += seat.report.cannot_serve ? 1U : 0U;
     p.holds = p.holds || seat.report.holds;
     p.has_carrier = p.has_carrier || !seat.report.lacks_carrier;
   }
@@ -93,8 +95,9 @@ Choice choose(const Seats& seats, const std::optional<Granted>& last) {
   const auto tie = tie_node(settings.tie_breaker, configured);
   // First of all where something may run: nodes that were just started, and will join in a moment, are no reason to stop it.
   // A node that has lost its cable may still reach the arbiter. It would fence the node that clients can reach.
+  // A node in standby would fence the node that serves, and then start nothing.
   const auto worth = [&](const Partition& p) {
-    return std::tuple(p.holds, p.has_carrier, p.connected, p.members.size(), last ? common(p.members, last->members) : 0, p.members.count(tie), p.ring);
+    return std::tuple(p.holds, p.has_carrier, p.cannot_serve < p.members.size(), p.connected, p.members.size(), last ? common(p.members, last->members) : 0, p.members.count(tie), p.ring);
   };
   const auto best = std::max_element(found.begin(), found.end(), [&](const Partition& a, const Partition& b) { return worth(a) < worth(b); });
   return {true, found.size() == 1 ? msg::arbiter::only_partition : msg::arbiter::preferred_partition,

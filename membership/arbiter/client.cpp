@@ -164,7 +164,9 @@ ClientOutput Client::report(Report report, Instant now) {
 void Client::send_report(ClientOutput& out) {
   if (!report_) return;
   report_->holds = keeps_vote();
-  send(*report_, out);
+  auto report = *report_;
+  if (version_ < cannot_serve_protocol) report.cannot_serve = false;
+  send(report, out);
 }
 
 ClientOutput Client::on_lost(const UserMessage& why, Instant now) {

@@ -59,7 +59,8 @@ struct Encoder {
     out.boolean(v.quorate);
     out.boolean(v.holds);
     out.u32(static_cast<std::uint32_t>(to_ms(v.patience)));
-    if (v.lacks_carrier) out.boolean(true);
+    if (v.lacks_carrier || v.cannot_serve) out.boolean(v.lacks_carrier);
+    if (v.cannot_serve) out.boolean(true);
   }
   void operator()(const Vote& v) {
     type(Type::vote);
@@ -150,6 +151,7 @@ std::optional<Message> read_report(Reader& in) {
   v.holds = in.boolean();
   v.patience = std::chrono::milliseconds(in.u32());
   v.lacks_carrier = in.left() > 0 && in.u8() == 1;
+  v.cannot_serve = in.left() > 0 && in.u8() == 1;
   return v;
 }
 

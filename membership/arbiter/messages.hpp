@@ -17,11 +17,13 @@
 namespace relevo::arbiter {
 
 /// The greatest version both sides know is spoken; 1 is the first.
-constexpr std::uint16_t protocol = 3;
+constexpr std::uint16_t protocol = 4;
 /// The first version with LastAnswered.
 constexpr std::uint16_t last_answered_protocol = 2;
 /// The first version with AskLastHeard and LastHeard.
 constexpr std::uint16_t last_heard_protocol = 3;
+/// The first version with Report::cannot_serve.
+constexpr std::uint16_t cannot_serve_protocol = 4;
 /// Longest frame before a node has proven itself, and after.
 constexpr std::size_t max_frame_before = 4096;
 constexpr std::size_t max_frame = 65536;
@@ -85,6 +87,7 @@ struct Report {
   bool holds = false;  ///< acts on a vote for this ring, perhaps of an earlier connection, or runs on with that for the last one
   Duration patience{};  ///< the members of its ring notice within that time that one of them is gone
   bool lacks_carrier = false;  ///< none of the node's cluster links has a carrier
+  bool cannot_serve = false;   ///< the node runs no service and could start none
   bool operator==(const Report&) const = default;
 };
 /// The arbiter's word about the ring that the node reported. A refusal must be acknowledged once it is in force.

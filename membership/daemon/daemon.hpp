@@ -163,7 +163,7 @@ class Daemon {
   Setup setup_;
   MeetingFile meeting_{setup_.root.run_dir()};
   RingStore store_;
-  std::uint64_t reported_reservation_ = 0;
+  stack::RingNumbersReserved reported_reservation_;
   stack::DiskGate gate_;
   std::unique_ptr<stack::Stack> stack_;
   Sockets sockets_;

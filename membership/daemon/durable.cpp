@@ -32,8 +32,8 @@ bool Daemon::must_wait(stack::Output& output) {
 }
 
 void Daemon::report_reservation() {
-  const auto limit = store_.admission_limit();
-  if (started_ && std::exchange(reported_reservation_, limit) != limit) step(stack::RingNumbersReserved{limit});
+  const stack::RingNumbersReserved state{store_.reserved(), !store_.trouble().empty()};
+  if (started_ && std::exchange(reported_reservation_, state) != state) step(state);
 }
 
 void Daemon::on_durable(const Status& written) {

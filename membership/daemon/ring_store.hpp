@@ -50,9 +50,8 @@ class RingStore {
   Status store(std::uint64_t seq);
   /// The same by the helper thread; `done` is called from the loop.
   void store_later(std::uint64_t seq, std::function<void(const Status&)> done);
-  /// Returns the number beyond which joining nodes must wait for a write. There is no limit while writes fail: a node
-  /// would wait forever, so this one leaves the cluster instead when it needs a number that it cannot store.
-  [[nodiscard]] std::uint64_t admission_limit() const { return trouble_.empty() ? reserved_ : UINT64_MAX; }
+  /// Returns the highest number that is durable.
+  [[nodiscard]] std::uint64_t reserved() const { return reserved_; }
   /// Sets the handler that the loop calls after each write that expect() or has() has started.
   void on_reservation(std::function<void()> handler) { on_reservation_ = std::move(handler); }
   /// What is wrong with the disk, and how many numbers are left; empty when nothing is.

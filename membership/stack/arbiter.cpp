@@ -50,7 +50,7 @@ void Stack::Impl::drive_arbiter(Instant now) {
   if (regular && !breaking_up) {
     const arbiter::Nodes members(regular->members.begin(), regular->members.end());
     take(arbiter->report({regular->ring, members, configured_nodes, configured_version, quorum.view().quorate, false,
-                          links.patience(), lacks_carrier && members.size() == 1},
+                          links.patience(), lacks_carrier && members.size() == 1, manager_report.cannot_serve},
                          now));
   }
 }

@@ -52,6 +52,8 @@ struct Stack::Impl {
   std::optional<witness::Client> witness{};  ///< never together with `arbiter`
   WitnessFiles witness_files{};              ///< until the start
   witness::ManagerReport manager_report{};
+  std::optional<RingNumbersReserved> reservation{};
+  std::optional<std::uint64_t> told_admission_limit{};
   std::string own_name{};
   std::pair<NodeId, std::string> other_node{};  ///< its ID and name, if there are two nodes
   std::uint64_t client_id = 0;  ///< the device of that client. After a reload, it is not yet the new arbiter
@@ -72,7 +74,8 @@ struct Stack::Impl {
 
   // stack.cpp: one for each input
   void on(const Start& input, Instant now);
-  void on(const RingNumbersReserved& input, Instant now);
+  void on(const RingNumbersReserved& input, Instant) { reservation = input; }
+  void drive_admission(Instant now);
   void on(const Datagram& input, Instant now);
   // paths.cpp: the links' side
   void on(const Unreachable& input, Instant now);

@@ -42,6 +42,7 @@ Output Stack::step(const Input& input, Instant now) {
 /// wakes up for signs of life alone, and then this would be most of its work.
 void Stack::Impl::drive(Instant now) {
   stirred = false;
+  drive_admission(now);
   drive_reload(now);
   drive_timers(now);
   drive_quorum(now);
@@ -82,8 +83,6 @@ void Stack::Impl::on(const Start& input, Instant now) {
   take(std::move(started));
   take(links.start(now), now);
 }
-
-void Stack::Impl::on(const RingNumbersReserved& input, Instant now) { take(ring.step(totem::Reserved{input.limit}, now)); }
 
 void Stack::Impl::on(const Datagram& input, Instant now) { take(links.datagram(input.link, input.from, input.bytes, now), now); }
 

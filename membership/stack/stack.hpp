@@ -53,6 +53,8 @@ struct Start {
 /// Ring numbers up to `limit` are durable already. Joining nodes wait for theirs; see totem::Reserved.
 struct RingNumbersReserved {
   std::uint64_t limit = 0;
+  bool is_failing = false;  ///< the disk takes no higher number
+  bool operator==(const RingNumbersReserved&) const = default;
 };
 /// A packet that came in on the socket of `link`. The bytes need to live only during the step.
 struct Datagram {

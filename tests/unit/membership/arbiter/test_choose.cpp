@@ -125,3 +125,15 @@ TEST_CASE("arbiter: a node without a carrier loses a tie, and still gets the vot
   split.erase(NodeId{2});
   CHECK(choose(split, {}).winner->members == nodes({1}));
 }
+
+TEST_CASE("arbiter: a node that cannot serve loses a tie, but not to a node without a carrier", "[arbiter]") {
+  auto split = seats({nodes({1}), nodes({2})}, 2);
+  auto& first = split.at(NodeId{1}).report;
+  first.cannot_serve = true;
+  CHECK(std::get<Report>(decode(encode(first)).value()) == first);
+  CHECK(choose(split, {}).winner->members == nodes({2}));
+  split.at(NodeId{2}).report.lacks_carrier = true;
+  CHECK(choose(split, {}).winner->members == nodes({1}));
+  split.erase(NodeId{2});
+  CHECK(choose(split, {}).winner->members == nodes({1}));
+}
