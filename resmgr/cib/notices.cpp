@@ -2,6 +2,7 @@
 #include "resmgr/cib/notices.hpp"
 
 #include "common/message/codes/cib.hpp"
+#include "common/message/codes/self_fencing.hpp"
 #include "common/message/codes/via.hpp"
 #include "common/message/codes/witness_report.hpp"
 #include "common/xml/tree.hpp"
@@ -30,6 +31,7 @@ std::vector<UserMessage> notices(const Document& cib) {
       if (name == repeating_plan_notice) all.push_back(msg::cib::repeating_plan(value));
       if (name == storage_lost_notice) all.push_back(msg::cib::storage_lost(node, value));
       if (name == storage_unknown_notice) all.push_back(msg::cib::storage_unknown(node));
+      if (name == power_on_notice) all.push_back(msg::self_fencing::power_on_failed(node, value));
       if (name == witness_notice) all.push_back(msg::witness_report::notice(node, value));
       if (name.starts_with(assignment_prefix) && value != assignment_confirmed)
         all.push_back(msg::via::not_confirmed(name.substr(assignment_prefix.size()), node));

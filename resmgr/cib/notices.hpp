@@ -33,6 +33,9 @@ inline constexpr std::string_view storage_unknown_notice = "relevo-storage-unkno
 /// Set while the node could not use the witness. Its value is the cause.
 inline constexpr std::string_view witness_notice = "relevo-witness";
 
+/// Set for a fenced node while the cluster fails to switch it on again. Its value is the cause.
+inline constexpr std::string_view power_on_notice = "relevo-power-on-failed";
+
 /// Returns whether any node has set that notice.
 [[nodiscard]] bool has_notice(const Document& cib, std::string_view notice);
 

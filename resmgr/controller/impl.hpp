@@ -32,6 +32,7 @@
 #include "resmgr/controller/node/pause_detector.hpp"
 #include "resmgr/controller/node/resource_stopper.hpp"
 #include "resmgr/controller/node/safe_mode.hpp"
+#include "resmgr/controller/node/serving_check.hpp"
 #include "resmgr/controller/node/shutdown.hpp"
 #include "resmgr/controller/node/storage_access.hpp"
 #include "resmgr/controller/node/synchronizer.hpp"
@@ -112,7 +113,9 @@ struct Controller::Impl {
   void advance_repair(Turn&);
   /// Distrusts the devices that have claimed to end the boot with which this node joins.
   void examine_boot(NodeId node, const std::string& boot, Turn&);
-  [[nodiscard]] JobContext job_context() const { return {repair.configuration(replica), target_watch, has_carrier, leader.targets_to_stop()}; }
+  [[nodiscard]] JobContext job_context() const { return {repair.configuration(replica), target_watch, has_carrier, leader.targets_to_stop(), serving.can_serve()}; }
+  /// Switches on the nodes that a fence has left off.
+  void restore_power(Turn&);
   /// Handles an ordered call of a fence agent.
   void on_fence_call(OpRequest&& m, Turn&);
   /// Cancels the calls in this node's executor that are no longer justified.
@@ -240,6 +243,8 @@ struct Controller::Impl {
   PendingNodes pending_nodes;
   Fencing fencing;
   PowerChecks power_checks;
+  PowerRestorer power_restorer;
+  ServingCheck serving;
   StorageAccess storage_access;
   LocalFenceCalls local_fence_calls;
   TargetWatch target_watch;

@@ -133,7 +133,8 @@ void Controller::Impl::end_round(bool newcomer, Turn& turn) {
   commands.resend_all();
   node_queries.resend_all();
   fencing.send_again();
-  power_checks.send_again();
+  power_checks.clear();
+  power_restorer.send_again();
   for (auto& [from, message] : sync.take_deferred())
     std::visit([&, &sender = from](auto&& m) { heard(sender, std::forward<decltype(m)>(m), turn); },
                std::move(message));

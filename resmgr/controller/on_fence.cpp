@@ -52,6 +52,7 @@ void Controller::Impl::heard(const groups::Member&, Fenced&& m, Turn& turn) {
   const auto& devices = repair.configuration(replica);
   const auto effect = replica.apply(m, &devices);
   if (effect == FenceEffect::none || effect == FenceEffect::cancelled) return;
+  if (m.self_fenced) local_fence_calls.abandon(m.number);
   const auto entry = *replica.fences().find(m.number);
   const auto& record = entry.record;
   if (effect == FenceEffect::failed)
@@ -88,8 +89,10 @@ void Controller::Impl::heard(const groups::Member& from, PoweredOff&& m, Turn& t
   send_alert(alerts::fencing_event(record), node_view(), turn);
   leader.on_fenced(replica, entry, FenceEffect::down, turn.now);
   // With stonith-action=reboot, the node is expected to come back. Only the sender powers it on, so that happens once.
-  if (from == membership.me() && record.action == "reboot" && !safe_mode.is_active())
-    power_checks.restore_power(replica, job_context(), m.node, turn.now, turn.wall);
+  // In maintenance mode no fence was due, so an administrator has switched the node off and may be working on it.
+  if (from == membership.me() && record.action == "reboot" && !safe_mode.is_active() &&
+      (power_checks.has_asked_early(m.node) || !is_in_maintenance(replica, m.node, turn.wall)))
+    power_restorer.begin({m.node, *number, {}});
   acknowledge_stored(turn);
 }
 
@@ -136,6 +139,7 @@ void Controller::Impl::on_fence_call(OpRequest&& m, Turn& turn) {
   if (!sync.is_synced() || !replica.begin_fence_call(m.operation)) return;
   fencing.on_request(m, replica);
   power_checks.on_request(m);
+  power_restorer.on_request(m);
   if (m.node != membership.name()) return;
   // This node may have been cut off during its pause, and the target may be a healthy member of another partition. A
   // job that is still running repeats the call. In a transitional configuration, the quorum is that of the old ring.
@@ -189,6 +193,15 @@ void Controller::Impl::react_to_own_fence(Turn& turn) {
   shutdown.begin(turn.now);
 }
 
+void Controller::Impl::restore_power(Turn& turn) {
+  for (auto& cut : fencing.take_power_cuts(replica)) power_restorer.begin(std::move(cut));
+  auto output = power_restorer.perform(replica, job_context(), turn.now, turn.wall);
+  for (const auto& message : output.messages) send(message, turn);
+  for (auto& write : output.attributes) commands.submit_internal(std::move(write), turn.now);
+  if (!output.attributes.empty()) commands.send_unsent(node_view(), turn);
+  for (const auto& note : output.notes) turn.say(note.level, note.message);
+}
+
 void Controller::Impl::advance_fencing(Turn& turn) {
   // A node that has lost the cluster drops its jobs. Another member takes over the pending fences.
   if (node_view().has_lost_cluster()) {
@@ -215,6 +228,7 @@ void Controller::Impl::advance_fencing(Turn& turn) {
     for (const auto& message :
          power_checks.perform(replica, job_context(), is_dc(), awaited_nodes, turn.now, turn.wall))
       send(message, turn);
+    restore_power(turn);
   }
   commands.answer_fence_requests(node_view(), turn);
 }

@@ -16,6 +16,7 @@ void Controller::Impl::on(Connected&& input, Turn& turn) {
   if (membership.was_lost()) leader.on_dropped_by_peer(turn.now);
   fencing.set_self(membership.me(), instance);
   power_checks.set_self(membership.me().node, instance);
+  power_restorer.set_self(membership.me(), instance);
   unmanaged.invalidate();  // the last search may have been made before this node knew its name
 }
 
@@ -101,7 +102,7 @@ void Controller::Impl::on(QuorumView&& input, Turn& turn) {
   if (replica.set_quorum(input)) leader.on_change();
   if (!input.quorate && !input.in_doubt && replica.can_minority_act() && !replica.ignores_quorum()) {
     fencing.on_absences_expired();
-    power_checks.on_absences_expired();
+    power_checks.clear();
   }
   if (!before && input.quorate) {
     leader.on_quorum(replica, !was_in_doubt, turn.now);
@@ -147,6 +148,7 @@ void Controller::Impl::depart(const groups::Departure& departure, Turn& turn) {
   sync.on_departure(departure, replica);
   fencing.on_departure(who, turn.now);
   power_checks.on_departure(who, turn.now);
+  power_restorer.on_departure(who, turn.now);
   if (sync.is_synced()) {
     const auto standing = replica.depart(departure);
     leader.on_departure(replica, member.node, standing, turn.now);

@@ -150,6 +150,7 @@ void Controller::Impl::heard(const groups::Member& from, OpResult&& m, Turn& tur
   if (executor::is_fence_call(m.result.operation)) {
     fencing.on_result(m, turn.now);
     storage_access.on_result(m, turn.now);
+    power_restorer.on_result(m, turn.now);
     return power_checks.on_result(m, turn.now);
   }
   if (!sync.is_synced()) return sync.defer(from, std::move(m));

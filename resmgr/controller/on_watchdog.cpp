@@ -27,7 +27,8 @@ void Controller::Impl::advance_watchdog(Turn& turn) {
   watchdog_publisher.publish(watchdog_daemon, watchdog_guard.holds_resources(node), node, own_attributes, turn);
   if (auto change = watchdog_publisher.take_change(watchdog_daemon, is_dc(), node, turn))
     commands.submit_internal(std::move(*change), turn.now);
-  if (!watchdog_daemon.is_enabled()) return;
+  if (!watchdog_daemon.is_enabled()) return fencing.set_disk_delay({});
+  fencing.set_disk_delay(disk_race_delay(*watchdog_daemon.state()));
   const auto timeout = self_fencing_timeout(*watchdog_daemon.state(), replica.cib());
   if (fencing.set_self_fencing_timeout(timeout) && timeout > replica.option("stonith-timeout"))
     turn.say(Level::notice, msg::self_fencing::timeout_raised(timeout.count()));

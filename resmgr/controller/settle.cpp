@@ -46,6 +46,7 @@ void Controller::Impl::settle(Turn& turn) {
   node_queries.advance(node_view(), turn);
   pending_nodes.observe(replica, turn.now);
   lead(turn);
+  serving.update(node_view(), turn.now, turn.wall);
   advance_fencing(turn);
   cut_off.observe(node_view(), turn.now);
   stop_if_cut_off(turn);
@@ -60,7 +61,7 @@ void Controller::Impl::settle(Turn& turn) {
   turn.out.change_number = disks.change_number();
   save_restart_state(turn);
   watchdog_guard.report(watchdog_daemon, shutdown.has_begun(), node_view(), own_attributes, turn);
-  witness_reporter.report({shutdown.has_begun(), commands.has_changes()}, disks, node_view(), turn);
+  witness_reporter.report({shutdown.has_begun(), commands.has_changes(), serving.can_serve()}, disks, node_view(), turn);
   watchers.push_changes(node_view(), turn);
   turn.out.cut_off_rule = cut_off.take_changed_rule(node_view());
   turn.out.may_renew_leases =
@@ -154,6 +155,7 @@ void Controller::Impl::advance_shutdown(Turn& turn) {
   const Shutdown::Conditions conditions{
       .is_cut_off = cut_off.is_cut_off(node_view(), turn.now),
       .has_fence_calls = fencing.has_sent_fence_call() || fencing.has_called_device(replica) || local_fence_calls.has_open_calls(),
+      .owes_power_on = power_restorer.owes_first_attempt(),
       .has_arrivals = arrivals.has_any(),
       .awaits_withdrawal = watchdog_guard.awaits_withdrawal(watchdog_daemon, node_view()),
       .is_waiting_dc = is_dc() && cut_off.waits_for_others(node_view(), turn.now),
@@ -193,6 +195,8 @@ std::optional<Instant> Controller::Impl::next_deadline() const {
   earlier(drain.next_deadline());
   earlier(fencing.next_deadline(last_step));
   earlier(power_checks.next_deadline(last_step));
+  earlier(power_restorer.next_deadline(last_step));
+  earlier(serving.next_deadline(last_step));
   if (grace.is_running(last_step)) earlier(grace.end());
   earlier(cut_off.next_deadline(last_step));
   const auto waits = cut_off.waits_for_others(node_view(), last_step);

@@ -147,6 +147,13 @@ Status check_action(const Operation& op, const FenceAgent& agent, const std::str
     return fail(msg::fencing::action_unsupported(op.type, action));
   if (has_purpose(op, model::call_purpose::check_power) || has_purpose(op, model::call_purpose::restore_power))
     return check_reports_power(op, agent);
+  if (has_purpose(op, model::call_purpose::begin_reboot)) {
+    const auto method = parameter_of(op, "method").value_or(model::value_in(agent.parameters, "method"));
+    // A plugin of cluster-glue has no metadata, and some of them can only reset a node.
+    if (!agent.actions.contains("on") || agent.is_storage() || model::is_glue_plugin(op.type) ||
+        equals_ignoring_case(method, "cycle"))
+      return fail(msg::fencing::action_unsupported(op.type, "on"));
+  }
   // The `on` half of a reboot would give a hung node its storage back.
   // A storage device is therefore never rebooted. The refusal makes the fencer fall back to `off`.
   const bool completes_reboot = has_purpose(op, model::call_purpose::complete_reboot);

@@ -39,7 +39,7 @@ std::vector<DeviceUse> Job::power_devices() const {
 std::vector<Call> Job::complete_level(Instant now) {
   if (is_withdrawn_ || !level_called_at_ || power_devices().empty()) return accept_level(now);
   using enum PowerClaim::Kind;
-  const auto action = request_.action == "off" ? switched_off : rebooted;
+  const auto action = request_.action == "off" || defers_power_on_ ? switched_off : rebooted;
   claim_ = PowerClaim{request_.purpose == Purpose::check_power ? is_off : action, *level_called_at_, now};
   claim_due_.reset();
   return examine_claim(now);
@@ -87,7 +87,12 @@ std::vector<Call> Job::examine_claim(Instant now) {
                                               : msg::general::context(use.device, msg::fencing::target_still_heard()));
   }
   // Rule P1. A fence would still use this level if the node has merely booted, so no later level gives a proof.
-  return request_.purpose == Purpose::check_power ? fail_power_check() : leave_level(now);
+  if (request_.purpose == Purpose::check_power) return fail_power_check();
+  if (!defers_power_on_) return leave_level(now);
+  // The devices have switched off something else, and a reboot would have switched that on again.
+  is_level_refuted_ = true;
+  plan_undo();
+  return enter_step(now);
 }
 
 }  // namespace relevo::fencer

@@ -3,6 +3,7 @@
 #include "resmgr/fencer/fencer.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "common/base/assert.hpp"
@@ -35,18 +36,11 @@ constexpr std::chrono::seconds shortest_attempt{1};
 
 /// Returns whether the task only queries the device.
 bool is_query(const std::string& task) { return task == "list" || task == "status"; }
-/// Returns whether the task takes power or storage away from the target.
-bool is_fencing_task(const std::string& task) { return task == "off" || task == "reboot"; }
-
-/// Returns whether the administrator wants a fenced node to stay off.
-bool stays_off(const Device& device) {
-  return !device.runners.empty() && model::agent_action(device.runners.front().parameters, "reboot") == "off";
-}
 
 /// Returns the executor's name for the purpose of a call. It decides which devices the executor refuses.
 std::string_view purpose_of(const JobRequest& request, const std::string& task) {
   if (request.purpose == Purpose::check_power) return model::call_purpose::check_power;
-  if (request.purpose == Purpose::restore_power) return model::call_purpose::restore_power;
+  if (request.purpose == Purpose::restore_power && request.outlets.empty()) return model::call_purpose::restore_power;
   return task == "on" && request.action != "on" ? model::call_purpose::complete_reboot : std::string_view();
 }
 
@@ -56,9 +50,11 @@ milliseconds time_option(const Parameters& parameters, const std::string& name, 
 }
 
 /// Returns the maximum number of attempts, including the first one (`pcmk_TASK_retries`).
-int attempts_of(const Parameters& parameters, const std::string& task) {
-  return static_cast<int>(
-      std::clamp<std::int64_t>(parse_int(option(parameters, "pcmk_" + task + "_retries")).value_or(2), 1, 100));
+/// An `off` that begins a reboot has those of the reboot, unless it has its own.
+int attempts_of(const Parameters& parameters, const std::string& task, bool begins_reboot) {
+  auto name = "pcmk_" + task + "_retries";
+  if (begins_reboot && !parameters.contains(name)) name = "pcmk_reboot_retries";
+  return static_cast<int>(std::clamp<std::int64_t>(parse_int(option(parameters, name)).value_or(2), 1, 100));
 }
 
 /// Returns why a call failed.
@@ -70,7 +66,7 @@ UserMessage failure_cause(const OperationResult& result) {
 bool delay_decides_race(const JobRequest& request, const Parameters& parameters) {
   const auto base = option(parameters, "pcmk_delay_base");
   const bool is_per_node = !base.empty() && !parse_duration(base);
-  return request.delay.count() != 0 || is_per_node || time_option(parameters, "pcmk_delay_max", {}).count() > 0;
+  return request.is_race_decided || request.delay.count() != 0 || is_per_node || time_option(parameters, "pcmk_delay_max", {}).count() > 0;
 }
 
 /// Removes `node` from the nodes that may run the device.
@@ -79,6 +75,10 @@ void remove_runner(Device& device, const std::string& node) {
 }
 
 }  // namespace
+
+bool stays_off(const Device& device) {
+  return !device.runners.empty() && model::agent_action(device.runners.front().parameters, "reboot") == "off";
+}
 
 bool stops_target(const Level& level) {
   return std::ranges::any_of(level, [](const Device& device) { return cuts_power(device) || device.self_fencing; });
@@ -99,7 +99,10 @@ Job::Job(const cib::Document& document, JobRequest request, const std::vector<st
   if (!levels_.empty())
     std::erase_if(reasons_, [](const UserMessage& reason) { return reason.is(msg::fencing::target_not_in_host_list); });
   if (request_.must_stop_target) std::erase_if(levels_, [](const Level& level) { return !stops_target(level); });
-  if (request_.action != "on") apply_distrust();
+  if (!request_.outlets.empty())
+    select_outlets();
+  else if (request_.action != "on")
+    apply_distrust();
   // Without an unfencing device, the selection has the devices that would power the target on. There is nothing to ask.
   if (request_.purpose == Purpose::check_access && !levels_.empty() &&
       !std::ranges::all_of(levels_.front(), &Device::unfences))
@@ -121,11 +124,11 @@ void Job::plan_fence(const Level& level) {
   const bool reboots = request_.action == "reboot";
   // With redundant power supplies, all outlets must be off before the first is switched on again. A `reboot` of one
   // outlet after the other would succeed although the node never lost power.
-  const bool off_then_on = reboots && level.size() > 1;
+  defers_power_on_ = reboots && can_defer_power_on(level);
+  const bool off_then_on = defers_power_on_ || (reboots && level.size() > 1);
   for (std::size_t d = 0; d < level.size(); ++d) {
-    // A node that has switched itself off could not be switched on again.
     if (level[d].self_fencing) {
-      steps_.push_back({d, stays_off(level[d]) ? "off" : request_.action});
+      steps_.push_back({d, self_fencing_task(level[d])});
       continue;
     }
     // If the configuration does not say that the device can fence the target, the device is asked first.
@@ -135,12 +138,17 @@ void Job::plan_fence(const Level& level) {
     const bool has_own_action =
         !level[d].runners.empty() && model::agent_action(level[d].runners.front().parameters, "reboot") != "reboot";
     const bool only_off = reboots && level[d].unfences && !has_own_action;
-    steps_.push_back({d, off_then_on || only_off ? "off" : request_.action});
+    steps_.push_back({d, off_then_on || only_off ? "off" : request_.action, false,
+                      defers_power_on_ && level.size() == 1});
   }
+  if (defers_power_on_) return;
   // The target is fenced once all devices are off. A failure to switch it on again therefore does not fail the level.
   for (std::size_t d = 0; off_then_on && d < level.size(); ++d)
     if (!level[d].unfences && !level[d].self_fencing && !stays_off(level[d])) steps_.push_back({d, "on", true});
 }
+
+/// A node that has switched itself off could not be switched on again, so it never gets `off` in place of a reboot.
+std::string Job::self_fencing_task(const Device& device) const { return stays_off(device) ? "off" : request_.action; }
 
 void Job::plan_power_steps(const Level& level) {
   for (std::size_t d = 0; d < level.size(); ++d) {
@@ -157,7 +165,7 @@ std::vector<Call> Job::enter_level(Instant now) {
   steps_.clear();
   done_by_.clear();
   level_called_at_.reset();
-  list_failed_ = level_failed_ = false;
+  list_failed_ = level_failed_ = defers_power_on_ = is_level_refuted_ = false;
   while (is_about_power() && !levels_.empty()) {
     // A storage or fabric device says nothing about power, so a level that contains one cannot prove a power loss.
     // Such a level is not used to restore power either: its `on` would give the node its storage back.
@@ -223,7 +231,7 @@ std::vector<Call> Job::enter_step(Instant now) {
   if (steps_.empty()) {
     // A failed `on` is harmless after a fence. When restoring power is the whole purpose, the next level is tried.
     if (request_.purpose == Purpose::restore_power && level_failed_) return leave_level(now);
-    return proof_ ? leave_level(now) : complete_level(now);
+    return proof_ || is_level_refuted_ ? leave_level(now) : complete_level(now);
   }
   const auto& step = steps_.front();
   const auto& device = levels_.front()[step.device];
@@ -232,6 +240,10 @@ std::vector<Call> Job::enter_step(Instant now) {
   // Only `off` and `reboot` are delayed, and the timeout starts after the delay. No call is issued during the delay,
   // so the fence can still be canceled safely.
   auto begins = is_fencing_task(step.task) ? std::max(now, end_of_delay(device, now)) : now;
+  // The `off` of a killed agent can take effect late, and the outlet must then stay off for `power_wait`.
+  if (request_.purpose == Purpose::restore_power && request_.delay.count() > 0)
+    begins = std::max(
+        now, started_ + std::max(request_.delay, time_option(device.runners.front().parameters, "power_wait", {})));
   // Rule P9 in docs/internals/safety.md. An `on` that takes effect after the `off` would undo the fence.
   unfencing_ends_ = {};
   if (const auto& failed = request_.failed_unfencing; failed && device.unfences && is_fencing_task(step.task)) {
@@ -241,6 +253,13 @@ std::vector<Call> Job::enter_step(Instant now) {
   }
   step_ends_ = begins + timeout_of(device.runners.front().parameters, step.task);
   if (device.self_fencing) step_ends_ = std::max(step_ends_, begins + request_.self_fencing_timeout);
+  // The turn of the watchdog has come while its call is running. A second call would begin its wait again.
+  if (overlap_.run && overlap_.device == device.id) {
+    run_ = overlap_.run;
+    forbid_overlap();
+    return {};
+  }
+  plan_overlap(begins);
   if (begins == now) return call(now);
   call_at_ = begins;
   return {};
@@ -266,8 +285,9 @@ Instant Job::end_of_delay(const Device& device, Instant now) {
 milliseconds Job::timeout_of(const Parameters& parameters, const std::string& task) const {
   auto timeout = request_.timeout;
   if (request_.purpose == Purpose::check_power) timeout = std::min<milliseconds>(timeout, power_check_timeout);
-  // An `off` in place of a reboot gets the reboot's time unless it has its own.
-  if (task == "off" && request_.action == "reboot") timeout = time_option(parameters, "pcmk_reboot_timeout", timeout);
+  // An `off` or `on` in place of a reboot gets the reboot's time unless it has its own.
+  const bool replaces_reboot = request_.action == "reboot" && (task == "off" || (task == "on" && !request_.outlets.empty()));
+  if (replaces_reboot) timeout = time_option(parameters, "pcmk_reboot_timeout", timeout);
   return time_option(parameters, "pcmk_" + task + "_timeout", timeout);
 }
 
@@ -289,28 +309,43 @@ std::vector<Call> Job::call(Instant now) {
                 device.id);
   // Each retry uses the next node, because the device may be reachable from some nodes only.
   const auto& runner = device.runners[static_cast<std::size_t>(failures_) % device.runners.size()];
+  const bool makes_claim = request_.purpose == Purpose::fence ? is_fencing_task(step.task) : step.task == "status";
+  if (makes_claim && !level_called_at_) level_called_at_ = now;
+  note_outlet_call();
+  return {make_call(device, runner, step, step_ends_, run_, now)};
+}
+
+Call Job::make_call(const Device& device, const Runner& runner, const Step& step, Instant ends, std::optional<Run>& run,
+                    Instant now) {
   executor::Operation operation;
   operation.resource = device.id;
   operation.klass = "stonith";
   operation.type = device.type;
   operation.task = step.task;
   operation.parameters = runner.parameters;
-  operation.timeout = std::chrono::ceil<milliseconds>(std::max<Duration>(step_ends_ - now, shortest_attempt));
+  operation.timeout = std::chrono::ceil<milliseconds>(std::max<Duration>(ends - now, shortest_attempt));
   operation.transition_key = key_;
   // The executing node enforces the timeout. The job's own deadline only covers a result that never arrives.
-  run_ = Run{runner.node, std::to_string(++calls_),
-             now + longest_queue_time(device, runner.parameters) + operation.timeout + transit_time};
-  operation.meta = {{"target", request_.target}, {"port", device.port}, {"call", run_->number}};
-  if (const auto purpose = purpose_of(request_, step.task); !purpose.empty()) operation.meta["purpose"] = purpose;
+  run = Run{runner.node, std::to_string(++calls_),
+            now + longest_queue_time(device, runner.parameters) + operation.timeout + transit_time};
+  operation.meta = {{"target", request_.target}, {"port", device.port}, {"call", run->number}};
+  const auto purpose = step.begins_reboot ? model::call_purpose::begin_reboot : purpose_of(request_, step.task);
+  if (!purpose.empty()) operation.meta["purpose"] = purpose;
   // The executor accepts the power status of a shared device only if the call selects the target by its plug.
   if (is_about_power() && device.shared) operation.meta["shared"] = "true";
   if (device.self_fencing)
     operation.meta[model::self_fencing_mark] =
         delay_decides_race(request_, runner.parameters) ? model::self_fencing_delayed : "true";
   has_sent_fence_call_ = has_sent_fence_call_ || is_fencing_task(step.task);
-  const bool makes_claim = request_.purpose == Purpose::fence ? is_fencing_task(step.task) : step.task == "status";
-  if (makes_claim && !level_called_at_) level_called_at_ = now;
-  return {{runner.node, std::move(operation)}};
+  return {runner.node, std::move(operation)};
+}
+
+bool Job::Run::matches(const std::string& runner, const executor::Operation& operation) const {
+  return runner == node && model::value_in(operation.meta, "call") == number;
+}
+
+bool Job::awaits(const Call& call) const {
+  return !outcome_ && (overlaps(call) || (run_ && run_->matches(call.node, call.operation)));
 }
 
 bool Job::is_for_current_step(const std::string& node, const executor::Operation& operation) const {
@@ -323,19 +358,23 @@ bool Job::is_for_current_step(const std::string& node, const executor::Operation
 }
 
 std::vector<Call> Job::on_result(const std::string& node, const OperationResult& result, Instant now) {
+  const auto& operation = result.operation;
   // A job that replaces a dropped one has the same key and numbers, and the old call may still be running. Its result
   // counts only if it is for the same action. Otherwise it could be taken for the success of another device.
-  if (!is_for_current_step(node, result.operation)) return {};
-  // The call number rejects a late result of a call that the job has given up on.
-  const auto& meta = result.operation.meta;
-  const auto number = meta.find("call");
-  const bool is_awaited = run_ && node == run_->node && number != meta.end() && number->second == run_->number;
+  if (!outcome_ && operation.transition_key == key_ && operation.resource == overlap_.device &&
+      overlaps({node, operation})) {
+    on_overlap_result(result, now);
+    return {};
+  }
+  if (!is_for_current_step(node, operation)) return {};
+  const bool is_awaited = run_ && run_->matches(node, operation);
   // After the failure of such an old call, the job's own call can succeed before the retry. That would fence twice.
   const bool replaces_retry = !run_ && failures_ > 0 && is_fencing_task(result.operation.task) &&
                               result.status == OpStatus::done && result.rc == model::ocf_ok;
   if (!is_awaited && !replaces_retry) return {};
   run_.reset();
   step_ends_ += result.queue_time;  // waiting behind pcmk_action_limit does not use up the timeout
+  note_outlet_result(result);
   const auto step = steps_.front();
   auto& device = levels_.front()[step.device];
   const auto reason = msg::fencing::call_failed(step.task, node, failure_cause(result));
@@ -410,7 +449,7 @@ std::vector<Call> Job::on_failure(const UserMessage& reason, Instant now) {
   const auto& device = levels_.front()[step.device];
   const auto& parameters = device.runners.front().parameters;
   // All attempts of a step share one timeout.
-  if (++failures_ < attempts_of(parameters, step.task) && now + retry_pause + shortest_attempt <= step_ends_) {
+  if (++failures_ < attempts_of(parameters, step.task, step.begins_reboot) && now + retry_pause + shortest_attempt <= step_ends_) {
     call_at_ = now + retry_pause;
     return {};
   }
@@ -428,6 +467,8 @@ std::vector<Call> Job::on_failure(const UserMessage& reason, Instant now) {
 /// Handles an action that the agent lacks or the executor refuses, by using a substitute where one exists.
 std::vector<Call> Job::on_unsupported(const UserMessage& reason, Instant now) {
   auto& step = steps_.front();
+  // A level can have a device that switches nothing, such as fence_kdump. Repeating its `on` would never succeed.
+  if (!request_.outlets.empty()) return next_step(now);
   if (request_.purpose != Purpose::fence) return fail_step(reason, now);
   // Two steps are skipped. A refused `on` after a reboot belongs to a storage device, which must stay off. An agent
   // with neither `list` nor `status` is assumed to reach every node. That is safe, because its `off` or `reboot` must
@@ -435,6 +476,9 @@ std::vector<Call> Job::on_unsupported(const UserMessage& reason, Instant now) {
   if (step.may_fail || (step.task == "status" && !list_failed_)) return next_step(now);
   if (step.task == "list") {
     step.task = "status";
+  } else if (std::exchange(step.begins_reboot, false)) {
+    step.task = "reboot";
+    defers_power_on_ = false;
   } else if (step.task == "reboot") {
     step.task = "off";  // no `on` follows: an agent without `reboot` cuts off the storage of a node that keeps running
   } else {
@@ -458,6 +502,7 @@ std::vector<Call> Job::fail_step(const UserMessage& reason, Instant now) {
 std::vector<Call> Job::on_node_lost(const std::string& node, Instant now) {
   for (auto& level : levels_)
     for (auto& device : level) remove_runner(device, node);
+  if (overlap_.run && overlap_.run->node == node) overlap_ = {.begins = now};
   if (!run_ || run_->node != node) return {};
   // The lost node may or may not have reached the device. Repeating the call can reboot the target twice, but it never
   // reports a fence that did not happen. The repeat does not count as a failed attempt.
@@ -468,9 +513,18 @@ std::vector<Call> Job::on_node_lost(const std::string& node, Instant now) {
 }
 
 std::vector<Call> Job::on_time(Instant now) {
+  if (outcome_) return {};
+  auto calls = advance_steps(now);
+  if (!outcome_) std::ranges::move(advance_overlap(now), std::back_inserter(calls));
+  return calls;
+}
+
+std::vector<Call> Job::advance_steps(Instant now) {
   if (claim_) return examine_claim(now);
   if (call_at_ && now >= *call_at_) {
-    step_ends_ += now - *call_at_;  // a late timer does not shorten the call's timeout
+    // A late timer shortens neither the call's timeout nor its time before the overlap.
+    step_ends_ += now - *call_at_;
+    if (overlap_.begins) *overlap_.begins += now - *call_at_;
     return call(now);
   }
   if (!run_ || now < run_->deadline) return {};
@@ -484,24 +538,27 @@ std::vector<Call> Job::withdraw(Instant now) {
   is_withdrawn_ = true;
   claim_.reset();
   run_.reset();
-  steps_.clear();
+  forbid_overlap();
   // Only the current level is restored. Outlets that an earlier, failed level has switched off stay off.
-  const auto& level = levels_.front();
-  for (std::size_t d = 0; d < level.size(); ++d)
-    if (!level[d].self_fencing && std::ranges::find(done_by_, level[d].id) != done_by_.end())
-      steps_.push_back({d, "on", true});
+  plan_undo();
   reasons_.push_back(msg::fencing::target_returned());
   return enter_step(now);
 }
 
 std::optional<Instant> Job::next_deadline() const {
-  if (claim_) return claim_due_;
-  return run_ ? std::optional(run_->deadline) : call_at_;
+  auto next = claim_ ? claim_due_ : run_ ? std::optional(run_->deadline) : call_at_;
+  const auto overlap_due = overlap_.run ? std::optional(overlap_.run->deadline) : claim_ ? std::nullopt : overlap_.begins;
+  if (overlap_due) next = std::min(next.value_or(*overlap_due), *overlap_due);
+  return next;
 }
 
 void Job::finish(bool success) {
   outcome_ = Outcome{success, join(done_by_, ","), last_node_, join_messages(reasons_, "; "),
                      success && std::ranges::all_of(levels_.front(), &Device::self_fencing)};
+  if (!success) return;
+  // The device of an earlier level may have failed because the outlet of this level feeds it.
+  std::ranges::stable_partition(outlets_, [this](const auto& id) { return std::ranges::count(done_by_, id) > 0; });
+  outcome_->outlets = outlets_;
 }
 
 }  // namespace relevo::fencer

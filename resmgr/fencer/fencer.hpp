@@ -27,7 +27,7 @@ enum class Purpose {
   /// Succeeds only if every device of the level that a fence would use controls the target's power and reports it off,
   /// and no other device reports it on. Changes nothing.
   check_power,
-  /// Switches the target on again after a successful power check.
+  /// Switches the target on again after a fence or a successful power check.
   restore_power,
   /// Succeeds only if every device that unfences the target, which is a member, reports it on. Changes nothing.
   check_access,
@@ -49,16 +49,30 @@ struct JobRequest {
   Purpose purpose = Purpose::fence;      ///< `action` and `delay` apply to Purpose::fence only
   std::chrono::milliseconds self_fencing_timeout{0};  ///< the least timeout of a call for watchdog fencing
   std::optional<FailedUnfencing> failed_unfencing{};  ///< a storage device waits until that call has timed out
-  std::chrono::milliseconds extra_delay{0};           ///< is added to `delay`; see delay_without_carrier()
+  std::chrono::milliseconds extra_delay{0};           ///< is added to `delay`; see Race::yielding_delay
   SignsOfLife signs{};                                ///< of the target, from before the job
   /// An administrator fences a running node, which shows whether a device works. Distrusted devices are then tried
   /// first. Any other job skips them.
   bool tests_devices = false;
   bool must_stop_target = false;  ///< skip the levels that leave the target running; see stops_target()
+  /// The owner switches Outcome::outlets on, and kills a call that the job has abandoned. Only then can the job
+  /// succeed before the power is back, or let the watchdog overlap a power device.
+  bool owner_restores_power = false;
+  /// The partition may lose its quorum with the target. The device then reboots it in one call, which needs no quorum
+  /// to finish.
+  bool needs_target_back = false;
+  bool is_race_decided = false;  ///< see Race::is_decided
+  /// For Purpose::restore_power: the devices to switch on. If it is empty, the job uses the first level that works.
+  std::vector<std::string> outlets{};
 };
 
 /// Returns whether the level cuts the target's power or waits for its watchdog.
 [[nodiscard]] bool stops_target(const Level& level);
+
+/// Returns whether the administrator wants a node to stay off after this device has fenced it.
+[[nodiscard]] bool stays_off(const Device& device);
+/// Returns whether the task takes power or storage away from the target.
+[[nodiscard]] inline bool is_fencing_task(const std::string& task) { return task == "off" || task == "reboot"; }
 
 /// A job's finding about a device.
 struct Finding {
@@ -81,11 +95,14 @@ struct Outcome {
   UserMessage reason;        ///< why the job failed; after a success, the errors that occurred before it
   bool self_fenced = false;  ///< the job succeeded, and its last level used only watchdog fencing
   bool is_cut_off = false;   ///< Purpose::check_access has failed, because a device reports the target off
+  /// After a successful reboot: the devices that are or may be off, in the order in which to switch them on.
+  std::vector<std::string> outlets{};
 };
 
 /// Tries the fencing levels of one target in order, until all devices of one level have succeeded.
 ///
-/// A job waits for at most one call at a time. Each input function returns the call to execute next, if there is one.
+/// The levels wait for one call at a time. Beside it, only a call for the watchdog can run; see overlap.cpp.
+/// Each input function returns the calls to execute next.
 /// A job reports success only after a device has confirmed the action. A timeout or a lost node never counts as
 /// success, because the cluster starts the target's resources elsewhere as soon as the job has succeeded.
 /// Neither does the answer of a power device while the target is still heard.
@@ -118,6 +135,12 @@ class Job {
   [[nodiscard]] bool can_withdraw() const { return !has_cut_off_storage_; }
   /// Aborts the job. It switches on the outlets of the current level that it has switched off, and then fails.
   [[nodiscard]] std::vector<Call> withdraw(Instant now);
+  /// Makes the watchdog wait for its turn. A call for it that has overlapped a power level no longer counts.
+  void forbid_overlap() { overlap_ = {.is_over = true}; }
+  /// Returns whether the job still waits for the result of this call.
+  [[nodiscard]] bool awaits(const Call& call) const;
+  /// Returns whether this is the call that overlaps a power level.
+  [[nodiscard]] bool overlaps(const Call& call) const;
   /// Returns when on_time() must be called next.
   [[nodiscard]] std::optional<Instant> next_deadline() const;
   /// Returns whether the job has emitted an `off` or `reboot` call. Until then, dropping the job cancels the fence.
@@ -133,13 +156,43 @@ class Job {
     std::size_t device = 0;  ///< an index into the level
     std::string task;
     bool may_fail = false;  ///< true for an `on` that restores power; its failure does not abort the level
+    bool begins_reboot = false;  ///< an `off` in place of `reboot`, which the executor may refuse
   };
-  /// The outstanding call.
+  /// An outstanding call.
   struct Run {
     std::string node, number;
     Instant deadline;
+    /// Returns whether this is the run of that call. The number rejects a call that the job has given up on.
+    [[nodiscard]] bool matches(const std::string& runner, const executor::Operation& operation) const;
+  };
+  /// The call for the watchdog beside a power level.
+  struct Overlap {
+    std::optional<Instant> begins{};
+    std::optional<Run> run{};
+    std::string device{};
+    bool is_over = false;
   };
 
+  // ---- overlap.cpp
+  /// Returns the device that may overlap the current level, or null.
+  [[nodiscard]] const Device* overlapping_device() const;
+  /// Sets when the overlap begins. The current step may call its device at `step_begins`.
+  void plan_overlap(Instant step_begins);
+  std::vector<Call> advance_overlap(Instant now);
+  void on_overlap_result(const executor::OperationResult& result, Instant now);
+
+  // ---- outlets.cpp
+  /// Returns whether the owner of the job sends the `on` for this level.
+  [[nodiscard]] bool can_defer_power_on(const Level& level) const;
+  /// Replaces the levels with one that has the devices in JobRequest::outlets.
+  void select_outlets();
+  /// Updates `outlets_` for a call of the current step, or for its result.
+  void note_outlet_call();
+  void note_outlet_result(const executor::OperationResult& result);
+  /// Replaces the steps with an `on` for each device of the current level that has succeeded.
+  void plan_undo();
+
+  // ---- fencer.cpp and claims.cpp
   /// Removes the levels with a distrusted device, or moves them to the front for a test.
   void apply_distrust();
   /// Returns whether the job is about the power of a lost node.
@@ -168,6 +221,12 @@ class Job {
   std::vector<Call> next_step(Instant now);
   /// Issues the next attempt of the current step.
   std::vector<Call> call(Instant now);
+  /// Returns a call that must end by `ends`, and stores its run.
+  Call make_call(const Device& device, const Runner& runner, const Step& step, Instant ends, std::optional<Run>& run,
+                 Instant now);
+  std::vector<Call> advance_steps(Instant now);
+  /// Returns the task with which watchdog fencing carries out the request.
+  [[nodiscard]] std::string self_fencing_task(const Device& device) const;
   std::vector<Call> on_power_status(const std::string& node, const executor::OperationResult& result, Instant now);
   std::vector<Call> on_unsupported(const UserMessage& reason, Instant now);
   std::vector<Call> repeat_refused_call(Duration timeout, Instant now);
@@ -188,6 +247,10 @@ class Job {
   std::vector<Level> levels_;  ///< the remaining levels; the first is the current one
   std::vector<Step> steps_;    ///< the remaining steps of the current level; the first is the current one
   std::optional<Run> run_;
+  Overlap overlap_;
+  std::vector<std::string> outlets_;  ///< see Outcome::outlets
+  bool defers_power_on_ = false;      ///< the current level ends with its `off`, although the action is a reboot
+  bool is_level_refuted_ = false;     ///< the target was heard after that `off`, which the remaining steps undo
   std::optional<Instant> call_at_;  ///< when the next call is due, during a delay or the pause before a retry
   int calls_ = 0;                   ///< the number of calls that the job has issued
   int failures_ = 0;                ///< the failed attempts of the current step

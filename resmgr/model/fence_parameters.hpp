@@ -33,6 +33,8 @@ namespace call_purpose {
 constexpr std::string_view check_power = "check-power";
 /// An `on` after such a proof. It is refused for a device that could not have given the proof.
 constexpr std::string_view restore_power = "restore-power";
+/// The `off` that begins a reboot. It is refused for an agent that cannot follow it with `on`, or that prefers a cycle.
+constexpr std::string_view begin_reboot = "begin-reboot";
 /// The `on` that completes a reboot. It is refused for a storage or fabric device.
 constexpr std::string_view complete_reboot = "complete-reboot";
 }  // namespace call_purpose

@@ -30,7 +30,7 @@ SCHEDULER_STAGES = [f"resmgr/scheduler/{name}" for name in
 SCHEDULER = [*MODEL, "resmgr/scheduler", *SCHEDULER_STAGES]
 OPERATION = "resmgr/executor/operation.hpp"
 ENGINE = [*SCHEDULER, "resmgr/cib/attributes", "resmgr/transition", "resmgr/executor", "resmgr/fencer",
-          "resmgr/events/alerts", GROUP_TYPES]
+          "resmgr/events/alerts", "resmgr/takeover", GROUP_TYPES]
 CONTROLLER_INTERFACE = ["resmgr/controller/types.hpp", "resmgr/controller/action_requests.hpp"]
 CONTROLLER_PARTS = [f"resmgr/controller/{name}" for name in ("replica", "sync", "fencing", "local", "dc", "node", "proofs")]
 SERVICES = [*COMMON, *SCHEDULER, "resmgr/secrets/store", "membership/client", GROUP_TYPES, "resmgr/client", "resmgr/cib/attributes",

@@ -3,4 +3,4 @@ relevo_library(cli_admin_sbd SHELL DEPS relevo_cli_hostd_client relevo_cli_hostd
   relevo_common_io relevo_common_sbd relevo_common_sbd_io relevo_common_watchdog relevo_common_watchdog_io
   relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_edit nlohmann_json::nlohmann_json
   relevo_cli_admin_cib relevo_common_xml
-  relevo_resmgr_scheduler)
+  relevo_resmgr_scheduler relevo_resmgr_fencer)

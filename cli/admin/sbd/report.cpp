@@ -9,11 +9,12 @@
 #include "cli/admin/sbd/devices.hpp"
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
+#include "common/config/detection_time.hpp"
 #include "common/message/codes/sbd_command.hpp"
 #include "common/sbd/io/config_file.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/cib/watchdog.hpp"
-#include "resmgr/scheduler/fence_devices/devices.hpp"
+#include "resmgr/fencer/delays.hpp"
 
 namespace relevo::cli::sbd_admin {
 namespace {
@@ -22,7 +23,7 @@ namespace {
 struct NodeFencing {
   std::string name, method, state;
   watchdog::NodeState watchdog;
-  std::optional<Duration> takeover{};  ///< empty unless the cluster relies on the watchdog
+  std::optional<Duration> takeover{};  ///< from the failure to the proof of the watchdog, if the cluster uses it
 
   [[nodiscard]] bool has_watchdog() const { return watchdog.timeout > 0s; }
   [[nodiscard]] const char* grade() const {
@@ -54,15 +55,21 @@ NodeFencing node_fencing(const Cluster& cluster, const cib::Document& cib, const
   const auto state = cluster.state_of(name);
   NodeFencing node{name, "none", cluster.is_member(name) ? mode_name(state.mode) : "offline", state};
   if (!cib::bool_option(cib, "stonith-enabled")) return node;
-  bool uses_device = false;
-  const auto fencing =
-      fencer::fencing_levels_for(cib, {name, false, cluster.live->members}, WallTime{std::time(nullptr)});
-  for (const auto& level : fencing.levels)
-    for (const auto& device : level) {
-      uses_device = uses_device || !device.self_fencing;
-      if (device.self_fencing && state.fence_wait)
-        node.takeover = std::max(*state.fence_wait, cib::least_watchdog_wait(cib, state.timeout));
-    }
+  const WallTime now{std::time(nullptr)};
+  const fencer::FenceTarget target{name, false, cluster.live->members};
+  const bool uses_device = std::ranges::any_of(fencer::fencing_levels_for(cib, target, now).levels, [](const auto& level) {
+    return !std::ranges::all_of(level, &fencer::Device::self_fencing);
+  });
+  if (state.fence_wait) {
+    const auto& totem = cluster.config.totem;
+    node.takeover = fencer::takeover_time(
+        cib, target,
+        {.until_fence = config::detection_time(totem) + totem.failure_grace.after_detection + cib::duration_option(cib, "relevo-guard-time"),
+         .wait = std::max(*state.fence_wait, cib::least_watchdog_wait(cib, state.timeout)),
+         .has_disks = state.disks > 0,
+         .disk_delay = cluster.config.quorum.two_node ? state.timeout : 0s},
+        now);
+  }
   std::vector<std::string> methods;
   if (uses_device) methods.emplace_back("device");
   if (node.takeover) methods.emplace_back(state.disks > 0 ? "disk" : "watchdog");
@@ -180,9 +187,12 @@ void print_expected_timing(const config::ClusterConfig& config, const NodeReport
     is_probed = is_probed && is_granted;
     longest_timeout = std::max(longest_timeout, timeout);
     const watchdog::Granted granted{timeout, is_granted ? report.granted->shorter : timeout, report.may_reset_late};
-    takeover = std::max(takeover, watchdog::timing_of(timers, granted).fence_wait);
+    auto wait = watchdog::timing_of(timers, granted).fence_wait;
     if (report.may_reset_late) print_warning(msg::sbd_command::watchdog_untested(node));
-    for (const auto& header : report.headers) takeover = std::max<Duration>(takeover, header.timeouts.msgwait);
+    for (const auto& header : report.headers) wait = std::max<Duration>(wait, header.timeouts.msgwait);
+    // With disks, the wait begins after the grace period, and one of two nodes lets the other write first.
+    if (!report.headers.empty()) wait += config.totem.failure_grace.total + (reports.size() == 2 ? timeout : 0s);
+    takeover = std::max(takeover, wait);
   }
   say("Watchdog fencing is enabled. The watchdog timeout is {} s, and the takeover time is {}.",
       longest_timeout.count(), seconds_text(takeover));

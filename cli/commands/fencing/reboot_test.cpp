@@ -3,6 +3,8 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
+#include <utility>
 
 #include "cli/admin/sbd/pause.hpp"
 #include "cli/admin/witness/state.hpp"
@@ -19,8 +21,10 @@
 #include "common/message/codes/fencing.hpp"
 #include "common/message/codes/fencing_setup.hpp"
 #include "common/message/codes/sbd_command.hpp"
+#include "common/message/codes/self_fencing.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/cib/notices.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/doctor/work.hpp"
 #include "resmgr/temporary/claim.hpp"
@@ -66,6 +70,27 @@ Status move_resources_off(session::Session& session, const std::string& node) {
   return done;
 }
 
+/// Returns why the cluster has not switched the node on again, if it has tried in vain.
+std::optional<std::string> power_on_error(session::Session& session, const std::string& node) {
+  if (!session.refresh()) return std::nullopt;
+  return attributes::transient(session.document(), xml::attribute_or(state_of(session.document(), node), "id"),
+                               cib::power_on_notice);
+}
+
+/// The fence has ended when the node was off. The cluster switches it on afterward, and repeats that if it fails.
+Result<std::string> wait_for_boot(const io::Root& root, session::Session& session, const std::string& node) {
+  Result<std::string> boot_id;
+  std::optional<std::string> error;
+  const auto has_booted = [&] {
+    const bool had_error = std::exchange(error, power_on_error(session, node)).has_value();
+    if (error && !had_error) print_warning(msg::self_fencing::power_on_failed(node, *error));
+    return (boot_id = boot_id_of(root, node)).has_value();
+  };
+  if (wait_until(has_booted, boot_timeout, 1s)) return boot_id;
+  return fail(error ? msg::self_fencing::power_on_failed(node, *error)
+                    : msg::fencing_setup::no_boot(node, boot_timeout.count()));
+}
+
 Status fence_and_wait(const io::Root& root, session::Session& session, const std::string& node,
                       const std::string& boot_id, bool tests_device, std::chrono::milliseconds timeout) {
   namespace text = msg::fencing_setup;
@@ -82,9 +107,8 @@ Status fence_and_wait(const io::Root& root, session::Session& session, const std
   // A node that holds nothing counts as fenced even before it has reset itself.
   if (!tests_device && !wait_until([&] { return boot_id_of(root, node).value_or("") != boot_id; }, reset_timeout, 1s))
     return fail(text::no_reset(node));
-  Result<std::string> current;
-  if (!wait_until([&] { return (current = boot_id_of(root, node)).has_value(); }, boot_timeout, 1s))
-    return fail(text::no_boot(node, boot_timeout.count()));
+  const auto current = wait_for_boot(root, session, node);
+  if (!current) return pass(current.error());
   // After a device's success, the cluster starts the node's resources elsewhere. A late power-off is thus a failure.
   if (*current == boot_id) return fail(tests_device ? text::still_running(node) : text::no_reset(node));
   if (!wait_until([&] { return is_online(session, node); }, join_timeout, 500ms)) return fail(text::no_rejoin(node));

@@ -90,11 +90,15 @@ class DowntimeEstimator {
     return {Milliseconds(to_ms(wait)), {}, conditions_.config != nullptr};
   }
 
-  [[nodiscard]] fencer::Level first_level(const std::string& node) const {
+  [[nodiscard]] fencer::FenceTarget fence_target(const std::string& node) const {
     fencer::FenceTarget target{node, false, {}};
     for (const auto& other : cluster_.nodes)
       if (other.online && other.name != node) target.online.emplace_back(other.name);
-    const auto levels = fencer::fencing_levels_for(document_, target, cluster_.now).levels;
+    return target;
+  }
+
+  [[nodiscard]] fencer::Level first_level(const std::string& node) const {
+    const auto levels = fencer::fencing_levels_for(document_, fence_target(node), cluster_.now).levels;
     return levels.empty() ? fencer::Level() : levels.front();
   }
 
@@ -122,18 +126,29 @@ class DowntimeEstimator {
     return index ? scheduler::value_of(cluster_.nodes[*index].attributes, name).value_or("") : "";
   }
 
+  /// Returns the time that `relevo fencing` shows too, if the watchdog fences the node or is its fallback.
+  [[nodiscard]] std::optional<Duration> watchdog_takeover(const std::string& node, Duration until_fence) const {
+    const auto wait = parse_duration(attribute(node, model::watchdog_wait_attribute));
+    if (!wait) return std::nullopt;
+    const auto timeout = parse_duration(attribute(node, model::watchdog_timeout_attribute)).value_or(0s);
+    const bool is_pair = conditions_.config && conditions_.config->quorum.two_node;
+    const bool has_disks = !attribute(node, cib::watchdog_attribute::disks).empty();
+    return fencer::takeover_time(document_, fence_target(node), {until_fence, *wait, has_disks, is_pair ? timeout : 0s},
+                                 cluster_.now);
+  }
+
   [[nodiscard]] forecast::Estimate fence_end(const std::string& node, forecast::Estimate time, bool is_lost) const {
+    if (const auto takeover = is_lost ? watchdog_takeover(node, time.expected) : std::nullopt) {
+      time.expected = Milliseconds(to_ms(*takeover));
+      return time;
+    }
     const auto level = first_level(node);
     const bool uses_watchdog = std::ranges::any_of(level, &fencer::Device::self_fencing);
     const auto duration =
         uses_watchdog ? parse_duration(attribute(node, model::watchdog_wait_attribute)) : device_time(node);
     time.expected += mean_delay(level, node);
-    if (!duration)
-      time.is_measured = false;
-    else if (uses_watchdog && is_lost && attribute(node, cib::watchdog_attribute::disks).empty())
-      time.expected = std::max(time.expected, *duration);  // without disks, the wait begins with the loss
-    else
-      time.expected += *duration;
+    time.expected += duration.value_or(0s);
+    time.is_measured = time.is_measured && duration;
     return time;
   }
 

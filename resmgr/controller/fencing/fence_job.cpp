@@ -1,6 +1,8 @@
 // Tracks which calls of a fencer::Job have been sent, ordered and answered.
 #include "resmgr/controller/fencing/fence_job.hpp"
 #include "resmgr/executor/fence_agent.hpp"
+#include "resmgr/executor/power_status.hpp"
+#include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/model/ocf.hpp"
 
 #include <algorithm>
@@ -27,9 +29,9 @@ FenceJob::FenceJob(const Replica& replica, const JobContext& context, fencer::Jo
 }
 
 void FenceJob::queue(std::vector<fencer::Call> calls) {
-  // The job waits for one call at a time. A new call or an outcome means that it has given up on any call that is still
-  // queued. Sending that call later could fence the target while no job waits for the result.
-  if (!calls.empty() || job_.outcome()) calls_.clear();
+  // The job may have given up on a call that is still queued. Sending that call later could fence the target while no
+  // job waits for the result.
+  std::erase_if(calls_, [this](const QueuedCall& queued) { return !job_.awaits(queued.call); });
   for (auto& call : calls) calls_.push_back({std::move(call)});
 }
 
@@ -45,7 +47,9 @@ void FenceJob::on_request(const OpRequest& request) {
 void FenceJob::on_result(const OpResult& message, Instant now) {
   const auto& result = message.result;
   if (result.operation.transition_key != key_) return;
-  if (executor::is_off_or_reboot(result.operation) && result.status != model::OpStatus::cancelled) {
+  const bool becomes_reboot = result.status == model::OpStatus::not_supported &&
+                              executor::has_purpose(result.operation, model::call_purpose::begin_reboot);
+  if (executor::is_off_or_reboot(result.operation) && result.status != model::OpStatus::cancelled && !becomes_reboot) {
     const bool succeeded = result.status == model::OpStatus::done && result.rc == model::ocf_ok;
     (succeeded ? has_fenced_ : has_failed_call_) = true;
   }
@@ -76,6 +80,7 @@ void FenceJob::send_again() {
 }
 
 void FenceJob::send(std::vector<Message>& messages, WallTime wall) {
+  // An outdated job has no overlap, so this call replaces all that were running.
   if (is_about_to_fence() && !job_.has_partial_success()) is_outdated_ = false;
   for (auto& [call, sent] : calls_)
     if (!std::exchange(sent, true)) messages.emplace_back(OpRequest{call.node, wall, call.operation});

@@ -41,7 +41,15 @@ class FenceJob {
     if (job_.can_withdraw()) queue(job_.withdraw(now));
   }
   /// Records that the calls so far prove nothing any more. That ends when a level begins again with its first device.
-  void mark_outdated() { is_outdated_ = true; }
+  void mark_outdated() {
+    is_outdated_ = true;
+    forbid_overlap();
+  }
+  /// See fencer::Job::forbid_overlap().
+  void forbid_overlap() {
+    job_.forbid_overlap();
+    queue({});
+  }
   [[nodiscard]] bool is_outdated() const { return is_outdated_; }
   /// Marks the unordered calls as unsent. Members discard a call that arrives during a sync or without quorum.
   void send_again();

@@ -6,6 +6,7 @@
 #include "common/message/codes/controller.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/fencer/delays.hpp"
+#include "resmgr/model/feature_level.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
 
 namespace relevo::controller {
@@ -58,11 +59,16 @@ Fencing::Task& Fencing::begin(const Replica& replica, const JobContext& context,
   // Rule P13. A node that still has its access needs no `on`, and any other must not get one yet.
   if (entry.record.action == "on" && entry.planned && target && forbids_unfencing(replica, *target))
     job_request.purpose = fencer::Purpose::check_access;
-  // Both of two nodes keep quorum. If the one that has lost its network won the race, the service would be on neither.
-  // It still fences in the end, because the peer's failure takes the carrier of a direct cable.
-  if (entry.planned && !context.has_carrier && replica.quorum().two_node)
-    job_request.extra_delay =
-        fencer::delay_without_carrier(context.configuration, replica.name_of(self_.node), entry.record.target, wall);
+  job_request.owner_restores_power = replica.level() >= model::level_of_0_5;
+  job_request.needs_target_back = target && !replica.has_quorum_without(*target);
+  if (entry.planned && entry.record.action != "on" && replica.quorum().two_node) {
+    const auto race = fencer::race_between(context.configuration, replica.name_of(self_.node), entry.record.target,
+                                           disk_delay_, wall);
+    // Rule P16. Both of two nodes keep quorum. If one won the race that has no network or can run nothing, the service
+    // would be on neither. It still fences in the end: the peer may have failed, and taken a direct cable's carrier.
+    job_request.extra_delay = race.yielding_delay * (int{!context.has_carrier} + int{!context.can_serve});
+    job_request.is_race_decided = race.is_decided;
+  }
   FenceJob job(replica, context, std::move(job_request), fence_key(entry.number, instance_ + generation_),
                instance_ ^ entry.number, now);
   return tasks_.emplace(entry.number, Task{std::move(job), entry.record.target, entry.record.action}).first->second;
@@ -81,7 +87,11 @@ std::vector<Message> Fencing::perform(const Replica& replica, const JobContext& 
     // A partition without the right to fence sends nothing, or a minority could power off the majority.
     // The jobs are kept, because a device that was called may still answer. With an arbiter, quorum is lost briefly
     // when the fence takes effect. Starting again would then power the target off twice.
-    for (auto& [number, task] : tasks_) task.suspended = true;
+    for (auto& [number, task] : tasks_) {
+      task.suspended = true;
+      // Rule P14. The job must reach its outcome, because the node that it has switched off may be the missing vote.
+      if (task.job.has_fenced()) task.job.on_time(now);
+    }
     return {};
   }
   std::vector<Message> messages;
@@ -114,6 +124,8 @@ void Fencing::advance(Task& task, const FenceEntry& entry, bool is_target_member
     job.send_again();
   }
   if (task.reported) return;
+  // The checks below assume that no other call is running while one is about to be sent.
+  if (entry.planned && entry.returned) job.forbid_overlap();
   job.on_time(now);
   const auto& outcome = job.outcome();
   // A planned fence makes no further `off` or `reboot` call once its target has rejoined: no retry, no next device and
@@ -140,6 +152,17 @@ void Fencing::advance(Task& task, const FenceEntry& entry, bool is_target_member
     // target then gets a full grace period to rejoin. The first call of an administrator's fence does not wait.
     job.send(messages, wall);
   }
+}
+
+std::vector<PowerCut> Fencing::take_power_cuts(const Replica& replica) {
+  std::vector<PowerCut> cuts;
+  for (auto& [number, task] : tasks_) {
+    const auto& outcome = task.job.outcome();
+    const auto node = replica.node_of(task.target);
+    if (outcome && !outcome->outlets.empty() && node && !std::exchange(task.has_handed_over, true))
+      cuts.push_back({*node, number, outcome->outlets, !outcome->self_fenced});
+  }
+  return cuts;
 }
 
 void Fencing::on_request(const OpRequest& request, const Replica& replica) {

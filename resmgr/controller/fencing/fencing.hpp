@@ -10,6 +10,7 @@
 
 #include "common/base/failure_grace.hpp"
 #include "resmgr/controller/fencing/fence_job.hpp"
+#include "resmgr/controller/fencing/power_restorer.hpp"
 #include "resmgr/controller/fencing/unfencing_calls.hpp"
 
 namespace relevo::controller {
@@ -42,9 +43,14 @@ class Fencing {
     return std::exchange(self_fencing_timeout_, timeout) != timeout;
   }
 
+  /// Sets how long the one of two nodes with the higher ID waits before it writes to the SBD disks.
+  void set_disk_delay(std::chrono::seconds delay) { disk_delay_ = delay; }
+
   /// Starts and advances the jobs. Returns the messages to send: OpRequest for a call, and Fenced for an outcome.
   [[nodiscard]] std::vector<Message> perform(const Replica& replica, const JobContext& context, Instant now,
                                              WallTime wall);
+  /// Returns the outlets that the jobs have left off since the last call.
+  [[nodiscard]] std::vector<PowerCut> take_power_cuts(const Replica& replica);
   /// Records that a call was ordered and accepted.
   void on_request(const OpRequest& request, const Replica& replica);
   /// Passes the result of a fence agent call to the jobs.
@@ -76,6 +82,7 @@ class Fencing {
     FenceJob job;
     std::string target, action;
     bool reported = false;   ///< its outcome was sent
+    bool has_handed_over = false;  ///< take_power_cuts() has returned its outlets
     bool suspended = false;  ///< the partition lost the right to fence while the job ran
   };
   [[nodiscard]] bool is_responsible(const Replica& replica, const FenceEntry& entry) const;
@@ -89,7 +96,7 @@ class Fencing {
   std::uint64_t generation_ = 0;
   bool can_minority_act_ = false;  ///< at the last call of perform()
   Duration grace_ = default_failure_grace;
-  std::chrono::seconds self_fencing_timeout_{0};
+  std::chrono::seconds self_fencing_timeout_{0}, disk_delay_{0};
   Instant resume_at_;                    ///< an interrupted fence makes no fencing call before this
   std::map<std::uint64_t, Task> tasks_;  ///< by entry number
   UnfencingCalls unfencing_calls_;

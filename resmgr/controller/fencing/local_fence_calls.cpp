@@ -31,6 +31,10 @@ void LocalFenceCalls::ended(const executor::Operation& operation) {
   if (found != calls.end() && --found->second.open == 0) calls.erase(found);
 }
 
+void LocalFenceCalls::abandon(std::uint64_t number) {
+  for (auto& [key, calls] : calls_) calls.is_abandoned = calls.is_abandoned || fence_number(key) == number;
+}
+
 bool LocalFenceCalls::has_live_unfencing() const {
   return std::ranges::any_of(unfencings_, [](const auto& entry) { return !entry.second.is_dequeued; });
 }
@@ -52,9 +56,9 @@ std::vector<CancelFenceCalls> LocalFenceCalls::take_unwanted(const Replica& repl
     const bool is_pending = entry != nullptr && entry->record.target == calls.target && entry->is_pending_fence();
     // A fence can end without this call's answer, if this node was cut off meanwhile. Once the target is a member and
     // gets resources again, the agent must not go on to power it off. Until then the agent keeps running, because one
-    // that is killed in the middle of a reboot leaves its target off.
+    // that is killed in the middle of a reboot leaves its target off. Rule P15 covers that for an abandoned call.
     const auto target = replica.node_of(calls.target);
-    if (is_current && !is_pending && target && replica.is_member(*target)) {
+    if (calls.is_abandoned || (is_current && !is_pending && target && replica.is_member(*target))) {
       commands.push_back({key, true});
       it = calls_.erase(it);
       continue;

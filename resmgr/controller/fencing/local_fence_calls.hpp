@@ -22,6 +22,8 @@ class LocalFenceCalls {
   void began(const executor::Operation& operation, const Replica& replica);
   /// Records the end of a call. Other operations are ignored.
   void ended(const executor::Operation& operation);
+  /// Records that the watchdog has completed the fence with this number, so its other calls are killed.
+  void abandon(std::uint64_t number);
   /// Returns whether any `off` or `reboot` call is queued or running.
   [[nodiscard]] bool has_open_calls() const { return !calls_.empty(); }
   /// Returns whether an unfencing agent may be running that this node has not killed.
@@ -36,6 +38,7 @@ class LocalFenceCalls {
     std::string target;
     int open = 0;              ///< the number of calls without a result
     bool is_dequeued = false;  ///< the executor has been asked to drop the calls that are still queued
+    bool is_abandoned = false;
   };
   std::map<std::string, Calls> calls_, unfencings_;  ///< by transition key
 };

@@ -17,12 +17,6 @@ constexpr auto check_timeout = std::chrono::duration_cast<std::chrono::milliseco
 /// The interval after the grace period. A device that lost power together with its node may be away for hours.
 constexpr auto late_check_interval = std::chrono::seconds(5);
 
-bool is_in_maintenance(const Replica& replica, NodeId node, WallTime wall) {
-  const auto cluster = scheduler::read_cluster_state(replica.cib(), wall);
-  const auto index = scheduler::find_node(cluster, replica.name_of(node));
-  return cluster.options.maintenance || (index && cluster.nodes[*index].maintenance);
-}
-
 }  // namespace
 
 FenceJob PowerChecks::make_job(const Replica& replica, const JobContext& context, fencer::JobRequest job_request,
@@ -76,11 +70,6 @@ std::vector<Message> PowerChecks::perform(const Replica& replica, const JobConte
   std::erase_if(checks_, [&](const auto& entry) {
     return entry.second.ring != replica.ring().ring || !replica.is_unclean_and_silent(entry.first);
   });
-  // A power-on is abandoned once the node is back. It must not counteract a new fence either.
-  std::erase_if(restores_, [&](const auto& entry) {
-    return entry.second.outcome() || replica.is_in_ring(entry.first) ||
-           replica.fences().is_pending(replica.name_of(entry.first));
-  });
   if (!replica.may_fence()) return messages;
   // A slow check is due again when it ends, so it must report before it is replaced.
   for (auto& [node, check] : checks_) advance(replica, node, check, now, wall, messages);
@@ -96,22 +85,7 @@ std::vector<Message> PowerChecks::perform(const Replica& replica, const JobConte
     Check check{make_job(replica, context, std::move(job_request), now), replica.ring().ring, now, is_early};
     advance(replica, node, checks_.emplace(node, std::move(check)).first->second, now, wall, messages);
   }
-  for (auto& [node, job] : restores_) {
-    job.on_time(now);
-    job.send(messages, wall);
-  }
   return messages;
-}
-
-void PowerChecks::restore_power(const Replica& replica, const JobContext& context, NodeId node, Instant now,
-                                WallTime wall) {
-  // In maintenance mode no fence was due, so an administrator has switched the node off and may be working on it.
-  const auto check = checks_.find(node);
-  const bool is_early = check != checks_.end() && check->second.is_early;
-  if (!is_early && is_in_maintenance(replica, node, wall)) return;
-  fencer::JobRequest job_request{replica.name_of(node), "reboot", {}, {}, wall, fencer::Purpose::restore_power};
-  restores_.erase(node);
-  restores_.emplace(node, make_job(replica, context, std::move(job_request), now));
 }
 
 void PowerChecks::on_sign(const SignOfLife& sign, Instant now) {
@@ -120,27 +94,14 @@ void PowerChecks::on_sign(const SignOfLife& sign, Instant now) {
 
 void PowerChecks::on_request(const OpRequest& request) {
   for (auto& [node, check] : checks_) check.job.on_request(request);
-  for (auto& [node, job] : restores_) job.on_request(request);
 }
 
 void PowerChecks::on_result(const OpResult& result, Instant now) {
   for (auto& [node, check] : checks_) check.job.on_result(result, now);
-  for (auto& [node, job] : restores_) job.on_result(result, now);
 }
 
 void PowerChecks::on_departure(const std::string& node, Instant now) {
   for (auto& [target, check] : checks_) check.job.on_departure(node, now);
-  for (auto& [target, job] : restores_) job.on_departure(node, now);
-}
-
-void PowerChecks::send_again() {
-  checks_.clear();
-  for (auto& [node, job] : restores_) job.send_again();
-}
-
-void PowerChecks::clear() {
-  checks_.clear();
-  restores_.clear();
 }
 
 std::optional<Instant> PowerChecks::next_deadline(Instant last_step) const {
@@ -153,7 +114,6 @@ std::optional<Instant> PowerChecks::next_deadline(Instant last_step) const {
     consider(check.began + check_interval);
     consider(check.began + late_check_interval);
   }
-  for (const auto& [node, job] : restores_) consider(job.next_deadline());
   return next;
 }
 

@@ -13,7 +13,7 @@
 
 namespace relevo::controller {
 
-/// Runs the power status queries of the DC, and powers on the nodes that were found off.
+/// Runs the power status queries of the DC.
 ///
 /// A failed query has no effect. The node is then fenced as usual when the wait ends.
 class PowerChecks {
@@ -25,8 +25,8 @@ class PowerChecks {
   /// Only the DC starts queries. `suspects` maps each lost node that it is waiting for to the end of that wait.
   [[nodiscard]] std::vector<Message> perform(const Replica& replica, const JobContext& context, bool is_dc,
                                              const std::map<NodeId, Instant>& suspects, Instant now, WallTime wall);
-  /// Powers on a node that was found off, as a reboot would have done.
-  void restore_power(const Replica& replica, const JobContext& context, NodeId node, Instant now, WallTime wall);
+  /// Returns whether the node's last query began during its grace period.
+  [[nodiscard]] bool has_asked_early(NodeId node) const { return checks_.contains(node) && checks_.at(node).is_early; }
   /// Drops the node's query, so that the next one begins at once and uses the current devices.
   void ask_again(NodeId node) { checks_.erase(node); }
   /// Returns whether the node's last query has ended without replacing its fence.
@@ -39,12 +39,8 @@ class PowerChecks {
   void on_result(const OpResult& result, Instant now);
   /// Informs the jobs that `node` can no longer run agents.
   void on_departure(const std::string& node, Instant now);
-  /// Called after a sync, which discards unordered calls. Queries start again, and power-on calls are sent again.
-  void send_again();
-  /// Drops the queries. See Fencing::on_absences_expired().
-  void on_absences_expired() { checks_.clear(); }
-  /// Drops all queries and power-on jobs.
-  void clear();
+  /// Drops the queries, after a sync or the loss of the cluster. See also Fencing::on_absences_expired().
+  void clear() { checks_.clear(); }
   /// Returns the first deadline after `last_step`.
   [[nodiscard]] std::optional<Instant> next_deadline(Instant last_step) const;
 
@@ -68,7 +64,6 @@ class PowerChecks {
   NodeId self_;
   std::uint64_t instance_ = 0, jobs_made_ = 0;
   std::map<NodeId, Check> checks_;
-  std::map<NodeId, FenceJob> restores_;
 };
 
 }  // namespace relevo::controller

@@ -34,6 +34,7 @@ struct JobContext {
   const TargetWatch& watch;
   bool has_carrier = true;                       ///< on any cluster link of this node
   const std::set<std::string>& targets_to_stop;  ///< see Leader::targets_to_stop()
+  bool can_serve = true;                         ///< see ServingCheck
 };
 
 }  // namespace relevo::controller

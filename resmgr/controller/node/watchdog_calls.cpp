@@ -96,16 +96,22 @@ void WatchdogCalls::finish(executor::Operation call, const UserMessage& error, m
   result.exit_reason = error;
 }
 
+std::chrono::seconds disk_race_delay(const watchdog::State& state) {
+  std::chrono::seconds delay{0};
+  for (const auto& node : state.nodes)
+    if (node.disks > 0) delay = std::max(delay, node.timeout);
+  return delay;
+}
+
 std::chrono::seconds self_fencing_timeout(const watchdog::State& state, const cib::Document& document) {
   Duration wait{0};
-  std::chrono::seconds timeout{0}, race_delay{0};
+  std::chrono::seconds timeout{0};
   for (const auto& node : state.nodes) {
     wait = std::max(wait, node.fence_wait.value_or(Duration::zero()));
     timeout = std::max(timeout, node.timeout);
-    if (node.disks > 0) race_delay = timeout;  // one of two nodes waits this long before it writes to the disks
   }
   wait = std::max(wait, cib::least_watchdog_wait(document, timeout));
-  return std::chrono::ceil<std::chrono::seconds>(wait + wait / 5) + race_delay;
+  return std::chrono::ceil<std::chrono::seconds>(wait + wait / 5) + disk_race_delay(state);
 }
 
 }  // namespace relevo::controller

@@ -40,5 +40,7 @@ class WatchdogCalls {
 
 /// Returns the shortest fencing timeout that is long enough for the watchdog of every node.
 [[nodiscard]] std::chrono::seconds self_fencing_timeout(const watchdog::State& state, const cib::Document& document);
+/// Returns how long the one of two nodes with the higher ID waits before it writes to the disks, or zero without disks.
+[[nodiscard]] std::chrono::seconds disk_race_delay(const watchdog::State& state);
 
 }  // namespace relevo::controller

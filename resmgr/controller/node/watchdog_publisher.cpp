@@ -113,6 +113,7 @@ void WatchdogPublisher::publish(const WatchdogConnection& daemon, bool holds_res
     wait = fmt::format("{}ms",
                        to_ms(std::max(*state.fence_wait, cib::least_watchdog_wait(node.replica.cib(), state.timeout))));
   set(model::watchdog_wait_attribute, wait);
+  set(model::watchdog_timeout_attribute, wait.empty() ? "" : fmt::format("{}s", state.timeout.count()));
 }
 
 std::optional<cib::Change> WatchdogPublisher::take_change(const WatchdogConnection& daemon, bool is_dc,

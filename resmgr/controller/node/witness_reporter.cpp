@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "resmgr/cib/notices.hpp"
-#include "resmgr/controller/node/standby.hpp"
 #include "resmgr/executor/fence_agent.hpp"
 
 namespace relevo::controller {
@@ -28,8 +27,20 @@ bool have_working_disks(const Replica& replica) {
 
 void WitnessReporter::report(Conditions conditions, const Disks& disks, const NodeView& node, Turn& turn) {
   const auto& replica = node.replica;
-  // The quorum is also unknown while the membership daemon restarts, and its next process needs the report again.
-  if (!replica.quorum().witness) return sent_.reset();
+  // The quorum is unknown while the membership daemon restarts, and its next process needs the report again.
+  if (!node.membership.is_connected() || replica.quorum().members.empty()) return sent_.reset();
+  if (replica.quorum().witness)
+    update_for_witness(conditions, disks, node, turn);
+  else
+    report_ = {};
+  report_.cannot_serve = !conditions.can_serve;
+  // Safe mode reads no resources.
+  if (!node.in_safe_mode) report_.peers_need_quorum = !replica.starts_without_quorum();
+  if (sent_ != report_) turn.out.witness_report = sent_ = report_;
+}
+
+void WitnessReporter::update_for_witness(Conditions conditions, const Disks& disks, const NodeView& node, Turn& turn) {
+  const auto& replica = node.replica;
   // `relevo cluster stop --all` marks both nodes before it stops either process.
   report_.is_leaving = conditions.is_leaving || replica.is_shutting_down(node.id());
   report_.has_fencing = replica.is_fencing_enabled();
@@ -39,15 +50,14 @@ void WitnessReporter::report(Conditions conditions, const Disks& disks, const No
   if (!shared_ || replica.quorum().members.size() > 1) shared_ = version;
   report_.has_changed_alone = version != *shared_;
   // Each new count is a message in the ring, which must not slow down the start of many resources.
-  if (turn.now >= next_count_ || turn.out.exit || !sent_ || sent_->is_leaving != report_.is_leaving) {
+  if (turn.now >= next_count_ || turn.out.exit || !sent_ || sent_->is_leaving != report_.is_leaving ||
+      sent_->cannot_serve == conditions.can_serve) {
     report_.active_resources = count_active_resources(node.local);
     next_count_ = turn.now + std::chrono::milliseconds(std::min(report_.active_resources / 8 * 8, 500U));
-    // The count decides who claims first. A node in standby would run nothing, so it ranks below an idle one.
-    if (!report_.is_leaving)
-      report_.active_resources = has_configured_standby(replica, node.id()) ? 0 : report_.active_resources + 1;
+    // The count decides who claims first. A node that would run nothing ranks below an idle one.
+    if (!report_.is_leaving) report_.active_resources = conditions.can_serve ? report_.active_resources + 1 : 0;
   }
   confirm_sync(disks, node);
-  if (sent_ != report_) turn.out.witness_report = sent_ = report_;
 }
 
 /// Later changes need both disks or a new claim, so it is enough to store the version at the time of the request.

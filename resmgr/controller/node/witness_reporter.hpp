@@ -1,4 +1,5 @@
-// Tells the membership daemon what its witness client must know about the CIB; see docs/internals/witness.md.
+// Tells the membership daemon what it must know about the CIB. Most of that is for a witness; see
+// docs/internals/witness.md.
 #pragma once
 
 #include <cstdint>
@@ -18,6 +19,7 @@ class WitnessReporter {
   struct Conditions {
     bool is_leaving = false;
     bool has_changes = false;  ///< a change of this node waits for votes
+    bool can_serve = true;     ///< see ServingCheck
   };
 
   void report(Conditions conditions, const Disks& disks, const NodeView& node, Turn& turn);
@@ -27,6 +29,7 @@ class WitnessReporter {
   [[nodiscard]] bool awaits_open_record(const NodeView& node) const;
 
  private:
+  void update_for_witness(Conditions conditions, const Disks& disks, const NodeView& node, Turn& turn);
   void confirm_sync(const Disks& disks, const NodeView& node);
   [[nodiscard]] bool needs_vote(Conditions conditions, const NodeView& node, Instant now);
 

@@ -160,6 +160,10 @@ const std::set<std::string>& Replica::exempt_resources() const {
 
 bool Replica::runs_exempt_resources() const { return cib_.policy_stops_resources() && !exempt_resources().empty(); }
 
+bool Replica::starts_without_quorum() const {
+  return ignores_quorum() || !cib_.exemptions(has_no_tie_breaker(quorum())).resources.empty();
+}
+
 bool Replica::stops_without_quorum() const { return cib_.policy_stops_resources() && exempt_resources().empty(); }
 
 bool Replica::may_start_without_quorum(const std::string& resource) const {

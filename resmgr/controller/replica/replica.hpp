@@ -247,6 +247,10 @@ class Replica {
   /// Returns the property `have-watchdog`.
   [[nodiscard]] bool has_watchdog() const { return cib_.has_watchdog(); }
   [[nodiscard]] bool may_fence() const;
+  /// Returns whether this partition is certain to keep its right to fence while that node is off.
+  [[nodiscard]] bool has_quorum_without(NodeId node) const;
+  /// Returns whether any partition without quorum would start a resource.
+  [[nodiscard]] bool starts_without_quorum() const;
   /// The node has a synced resource manager.
   [[nodiscard]] bool is_member(NodeId node) const { return nodes_.is_member(node); }
   /// Returns whether `node-pending-timeout` applies: the host is in the ring, and the cluster counts it as stopped.

@@ -11,7 +11,10 @@
 #include "resmgr/controller/replica/fence_rules.hpp"
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/executor/fence_agent.hpp"
+#include "resmgr/executor/power_status.hpp"
 #include "resmgr/history/node_history.hpp"
+#include "resmgr/model/feature_level.hpp"
+#include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
 
@@ -61,6 +64,14 @@ bool Replica::may_fence() const {
   // Only a partition that may act fences, so a minority cannot power off the majority. The exception is
   // no-quorum-policy=ignore, with which the administrator accepts that every partition acts.
   return may_act() || (ignores_quorum() && !quorum().quorate);
+}
+
+bool Replica::has_quorum_without(NodeId node) const {
+  if (!is_in_ring(node) || quorum().two_node) return true;
+  // A quorum device has yet to vote for the smaller partition, so it does not count.
+  auto others = seniority();
+  std::erase_if(others, [node](const groups::Member& member) { return member.node == node; });
+  return partition_.votes_of(others) >= quorum().quorum;
 }
 
 std::optional<groups::Member> Replica::fencer_of(const std::string& target) const {
@@ -144,9 +155,13 @@ Result<std::uint64_t> Replica::confirm_fence(const FenceRequest& request, NodeId
 }
 
 bool Replica::begin_fence_call(const executor::Operation& call) {
+  const auto number = fence_number(call.transition_key);
+  // Rule P14. The node that this partition has just switched off may be the vote that it lacks.
+  if (!number && level() >= model::level_of_0_5 && call.task == "on" &&
+      executor::has_purpose(call, model::call_purpose::complete_reboot))
+    return true;
   // The right to fence is checked again when the call is ordered. The partition may have lost it since the request.
   if (!may_fence()) return false;
-  const auto number = fence_number(call.transition_key);
   // A key without an entry belongs to a power check or a power-on. Neither may take a node down.
   if (!number) return !executor::is_off_or_reboot(call);
   auto* entry = fences_.find(*number);

@@ -24,7 +24,7 @@ Alone with_fencing() {
 }
 
 /// Completes the pending fence calls with `rc`, and other operations with their expected exit codes. Returns the fence
-/// calls, such as "reboot n2", without the queries of the power status.
+/// calls, such as "off n2", without the queries of the power status.
 std::string fence_calls(Alone& node, int rc) {
   std::string text;
   while (!node.commands.empty()) {
@@ -56,7 +56,7 @@ TEST_CASE("fence: a node that was never seen is fenced after a startup wait, and
   CHECK(fence_calls(node, 0).empty());
   CHECK_FALSE(runs(node, "VIP"));
   node.pass(std::chrono::seconds(6));
-  CHECK(fence_calls(node, 0) == "reboot n2");
+  CHECK(fence_calls(node, 0) == "off n2, on n2");
   CHECK(runs(node, "VIP"));
   const auto fences = node.core.snapshot().fences;
   REQUIRE(fences.size() == 1);
@@ -81,7 +81,7 @@ TEST_CASE("fence: retries stop at stonith-max-attempts and resume after the next
   CHECK_FALSE(runs(node, "VIP"));
   CHECK(node.core.snapshot().idle);
   node.ask(3, AttributeRequest{"n1", "color", "red", {}});
-  CHECK(fence_calls(node, 0) == "reboot n2");
+  CHECK(fence_calls(node, 0) == "off n2, on n2");
   CHECK(runs(node, "VIP"));
 }
 

@@ -21,6 +21,7 @@
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/executor/power_status.hpp"
 #include "resmgr/model/fence_agent_traits.hpp"
+#include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "tests/support/active_changes.hpp"
 
@@ -397,7 +398,8 @@ class TestCluster {
     auto result = result_of(operation, 0);
     if (executor::is_fence_call(operation)) {
       const auto& target = operation.meta.at("target");
-      events.push_back(fmt::format("{} {} by n{}", task, target, id));
+      const bool begins_reboot = executor::has_purpose(operation, model::call_purpose::begin_reboot);
+      events.push_back(fmt::format("{} {} by n{}", begins_reboot ? "reboot" : task, target, id));
       if (task == "off" || task == "reboot") return fence_calls.push_back({id, operation});
       if (task == "on" && id == unfencing_hangs_on) return;
       if (task == "on" && id == unfencing_fails_on) result.rc = 1;

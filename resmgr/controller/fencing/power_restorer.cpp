@@ -1,0 +1,150 @@
+// Runs one job for each attempt, and keeps the record and the warning in the attributes of the fenced node.
+#include "resmgr/controller/fencing/power_restorer.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "common/base/text.hpp"
+#include "common/message/codes/self_fencing.hpp"
+#include "resmgr/cib/attributes/private.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/cib/notices.hpp"
+
+namespace relevo::controller {
+namespace {
+
+/// Some devices cut the power a few seconds after the command. An earlier `on` would find the node on, and do nothing.
+constexpr std::chrono::milliseconds wait_for_late_off = std::chrono::seconds(5);
+constexpr std::string_view any_outlet = "*";
+
+/// The attribute is private, because it must cause no plan during the recovery.
+std::string duty_attribute() { return attributes::private_name("relevo-power-on"); }
+
+/// The pause grows from 2 s to about a minute, because a device may be away for days.
+Duration pause_after_failures(int failures) {
+  constexpr int most_doublings = 6;
+  return std::chrono::seconds(1 << std::min(failures, most_doublings));
+}
+
+}  // namespace
+
+bool is_in_maintenance(const Replica& replica, NodeId node, WallTime wall) {
+  const auto cluster = scheduler::read_cluster_state(replica.cib(), wall);
+  const auto index = scheduler::find_node(cluster, replica.name_of(node));
+  return cluster.options.maintenance || (index && cluster.nodes[*index].maintenance);
+}
+
+void PowerRestorer::begin(PowerCut cut) {
+  const auto node = cut.node;
+  duties_.insert_or_assign(node, Duty{std::move(cut)});
+}
+
+void PowerRestorer::adopt(const Replica& replica) {
+  for (const auto& [node, name] : replica.names()) {
+    if (duties_.contains(node) || replica.fencer_of(name) != self_ || replica.fences().is_pending(name)) continue;
+    const auto outlets = attributes::transient(replica.cib(), replica.uuid_of(node), duty_attribute());
+    if (!outlets) continue;
+    const auto* fence = replica.fences().newest(name);
+    PowerCut cut{node, fence != nullptr ? fence->number : 0, split(*outlets, ',')};
+    std::erase(cut.outlets, any_outlet);
+    duties_.emplace(node, Duty{std::move(cut), false, true});
+  }
+}
+
+PowerRestorer::Output PowerRestorer::perform(const Replica& replica, const JobContext& context, Instant now,
+                                             WallTime wall) {
+  Output out;
+  if (std::exchange(may_have_new_duties_, false)) adopt(replica);
+  for (auto duty = duties_.begin(); duty != duties_.end();) {
+    const bool is_node = replica.names().contains(duty->first);
+    if (is_node && advance(duty->second, replica, context, now, wall, out)) {
+      ++duty;
+      continue;
+    }
+    if (is_node && duty->second.is_recorded)
+      for (const auto& attribute : {duty_attribute(), std::string(cib::power_on_notice)})
+        out.attributes.push_back({replica.name_of(duty->first), attribute, std::nullopt});
+    duty = duties_.erase(duty);
+  }
+  return out;
+}
+
+bool PowerRestorer::advance(Duty& duty, const Replica& replica, const JobContext& context, Instant now, WallTime wall,
+                            Output& out) {
+  const auto& cut = duty.cut;
+  const auto name = replica.name_of(cut.node);
+  // An `on` must not counteract a later fence, or an administrator who has confirmed that the node is off.
+  if (const auto* newest = replica.fences().newest(name); newest != nullptr && newest->number > cut.fence) return false;
+  // The first attempt runs even for a node that is back, because that may have a second power supply.
+  const bool must_try = duty.is_own && duty.failures == 0 && !cut.outlets.empty();
+  if (!must_try && replica.is_in_ring(cut.node)) return false;
+  if (!std::exchange(duty.is_recorded, true))
+    out.attributes.push_back({name, duty_attribute(), cut.outlets.empty() ? std::string(any_outlet) : join(cut.outlets, ",")});
+  // Without quorum, another partition may be fencing the node. The first attempt only does what a `reboot` would have.
+  if (!must_try && !replica.may_fence()) return true;
+  if (!duty.job && now >= duty.next_attempt) {
+    if ((duty.failures > 0 || !duty.is_own) && is_in_maintenance(replica, cut.node, wall)) {
+      duty.next_attempt = now + pause_after_failures(duty.failures + 1);
+      return true;
+    }
+    fencer::JobRequest job_request{name, "reboot", {}, {}, wall, fencer::Purpose::restore_power};
+    job_request.outlets = cut.outlets;
+    if (!cut.is_confirmed && duty.failures == 0) job_request.delay = wait_for_late_off;
+    duty.job.emplace(replica, context, std::move(job_request), fmt::format("power:on{}:{:x}", ++jobs_made_, instance_),
+                     instance_, now);
+  }
+  if (!duty.job) return true;
+  duty.job->on_time(now);
+  duty.job->send(out.messages, wall);
+  const auto outcome = duty.job->outcome();
+  if (!outcome) return true;
+  if (outcome->success) return false;
+  duty.job.reset();
+  duty.next_attempt = now + pause_after_failures(++duty.failures);
+  if (duty.failures == 1) {
+    out.notes.push_back({Level::warning, msg::self_fencing::power_on_failed(name, outcome->reason)});
+    out.attributes.push_back({name, std::string(cib::power_on_notice), outcome->reason.text()});
+  }
+  return true;
+}
+
+void PowerRestorer::on_request(const OpRequest& request) {
+  for (auto& [node, duty] : duties_)
+    if (duty.job) duty.job->on_request(request);
+}
+
+void PowerRestorer::on_result(const OpResult& result, Instant now) {
+  for (auto& [node, duty] : duties_)
+    if (duty.job) duty.job->on_result(result, now);
+}
+
+void PowerRestorer::on_departure(const std::string& node, Instant now) {
+  may_have_new_duties_ = true;
+  for (auto& [target, duty] : duties_)
+    if (duty.job) duty.job->on_departure(node, now);
+}
+
+void PowerRestorer::send_again() {
+  may_have_new_duties_ = true;
+  for (auto& [node, duty] : duties_)
+    if (duty.job) duty.job->send_again();
+}
+
+bool PowerRestorer::owes_first_attempt() const {
+  return std::ranges::any_of(duties_, [](const auto& entry) {
+    const Duty& duty = entry.second;
+    return duty.is_own && duty.failures == 0 && duty.cut.is_confirmed && !duty.cut.outlets.empty();
+  });
+}
+
+std::optional<Instant> PowerRestorer::next_deadline(Instant last_step) const {
+  std::optional<Instant> next;
+  for (const auto& [node, duty] : duties_)
+    if (const auto due = duty.job ? duty.job->next_deadline() : duty.next_attempt; due && *due > last_step)
+      next = std::min(next.value_or(*due), *due);
+  return next;
+}
+
+}  // namespace relevo::controller
