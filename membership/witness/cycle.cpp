@@ -42,7 +42,9 @@ bool has_discarded_records(const Saved& saved) { return saved.discarded.number <
 
 }  // namespace
 
-Cycle::Cycle(Local& local, Instant now) : log_seed_(local.rng.next()) { begin(1, local, now); }
+Cycle::Cycle(Local& local, Instant now) : log_seed_(local.rng.next()), has_written_(local.claim_time != Duration{}) {
+  begin(1, local, now);
+}
 
 void Cycle::restart(Local& local, Instant now) { begin(own_.cycle + 1, local, now); }
 
@@ -50,7 +52,7 @@ void Cycle::begin(std::uint64_t cycle, Local& local, Instant now) {
   own_ = {cycle,     Phase::begun,     local.saved.stored(), local.saved.oldest,
           log_seed_, local.rng.next(), local.saved.unblocks};
   call_.cancel();
-  has_failed_ = is_new_log_ = awaits_sync_ = has_recorded_ = false;
+  has_failed_ = is_new_log_ = awaits_sync_ = has_recorded_ = has_claim_time_ = false;
   enter(Phase::begun, local, now);
 }
 
@@ -114,6 +116,7 @@ void Cycle::leave_phase(Local& local, bool is_claiming, Instant now) {
       return;
     case Phase::stored:
       record_ = {record_.at.next(), Record::Kind::open, {}, own_.nonce + local.peer->progress.nonce};
+      write_began_ = now;
       return send(Step::create_open, create_request(record_), local, now);
     case Phase::opened:
       return finish(local, now);
@@ -156,6 +159,7 @@ void Cycle::on_result(const Answer& answer, Local& local, Instant now) {
   if (answer.kind == Answer::Kind::failed) return fail(answer.error, local, now);
   if (step_ == Step::read_unblock || step_ == Step::create_unblock) return on_unblock_result(answer, local, now);
   if (own_.phase == Phase::begun) return on_survey_result(step_, answer, local, now);
+  if (step_ == Step::read_open) write_began_ += now - call_.last_sent();
   own_.has_created = step_ == Step::create_open && answer.kind == Answer::Kind::done;
   if (own_.has_created || record_in(answer, record_.at) == record_) return enter(Phase::opened, local, now);
   if (step_ == Step::create_open) return send(Step::read_open, read_request(record_.at), local, now);
@@ -189,7 +193,9 @@ void Cycle::on_survey_result(Step step, const Answer& answer, Local& local, Inst
       local.saved.is_suspended = true;
       return fail(msg::witness::condition_ignored(), local, now);
     }
-    local.previous_claim_time = std::exchange(local.claim_time, read_time_ + elapsed);
+    refusal_time_ = elapsed;
+    // finish() has the better measurement. This one serves while the cycles do not get that far.
+    if (!std::exchange(has_written_, false)) record_claim_time(local);
     own_.found = record_;
     is_open_ = is_open_ && record_.is_open();
     return enter(Phase::surveyed, local, now);
@@ -223,6 +229,10 @@ void Cycle::confirm(Local& local, Instant now) {
 
 void Cycle::finish(Local& local, Instant now) {
   const auto& peer = local.peer->progress;
+  // A store can refuse a write much faster than it performs one. One of the nodes has now performed one.
+  write_time_ = now - write_began_;
+  has_written_ = true;
+  record_claim_time(local);
   // The nodes have just raced, as they would for a claim.
   const bool have_both_won = own_.has_created && peer.has_created;
   auto& races = local.saved.races_to_pass;
@@ -242,6 +252,11 @@ void Cycle::finish(Local& local, Instant now) {
   local.health.record({}, now);
   enter(Phase::done, local, now);
   remove_next(local, now);
+}
+
+void Cycle::record_claim_time(Local& local) {
+  if (!std::exchange(has_claim_time_, true)) local.previous_claim_time = local.claim_time;
+  local.claim_time = read_time_ + std::max(refusal_time_, write_time_);
 }
 
 /// Rule 7. In any other order, a node with an old disk could find its stored record with a free position after it.

@@ -53,6 +53,7 @@ class Cycle {
   void release(Local& local, bool is_claiming, Instant now);
   void confirm(Local& local, Instant now);
   void finish(Local& local, Instant now);
+  void record_claim_time(Local& local);
   void remove_next(Local& local, Instant now);
 
   Progress own_;
@@ -62,8 +63,12 @@ class Cycle {
   Instant restart_at_{};
   std::uint64_t log_seed_;
   std::uint64_t sync_request_ = 0;
-  Duration read_time_{};
-  bool has_checked_unblocks_ = false;  ///< that log has had no gap since the last rollback
+  Duration read_time_{}, refusal_time_{};  ///< of the first read and of the refused creation
+  Instant write_began_{};                  ///< of the open record, moved by the time for reading that record
+  Duration write_time_{};                  ///< of the last open record
+  bool has_claim_time_ = false;            ///< this cycle has set Local::claim_time
+  bool has_written_ = false;               ///< a cycle has ended since the last survey
+  bool has_checked_unblocks_ = false;      ///< that log has had no gap since the last rollback
   bool has_failed_ = false, is_new_log_ = false, awaits_sync_ = false, has_recorded_ = false, is_open_ = false;
 };
 

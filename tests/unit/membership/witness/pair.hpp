@@ -20,6 +20,7 @@ struct Host {
   Situation situation;
   ManagerReport manager;
   std::vector<Request> requests;
+  std::multimap<Instant, Answer> answers;  ///< by the time of their arrival
   std::optional<Saved> saving;
   bool reaches_store = true, ignores_condition = false, has_stalled_disk = false, can_sync = true;
   std::function<void(const Request&, Answer&)> alter = [](const Request&, Answer&) {};
@@ -33,6 +34,7 @@ struct Pair {
   Host &a = hosts[0], &b = hosts[1];
   Objects objects;
   Instant now{1h};
+  Duration write_time{};  ///< of a creation that the store does not refuse at once
   std::uint64_t counter = 0, requests = 0;
 
   explicit Pair(bool has_fencing = true) {
@@ -90,8 +92,11 @@ struct Pair {
     for (const auto& request : std::exchange(host.requests, {})) {
       auto answer = execute(request, host);
       host.alter(request, answer);
-      client.on_answer(answer);
+      const bool has_written = request.kind == Request::Kind::create && answer.kind == Answer::Kind::done;
+      host.answers.emplace(has_written ? now + write_time : now, answer);
     }
+    while (!host.answers.empty() && host.answers.begin()->first <= now)
+      client.on_answer(host.answers.extract(host.answers.begin()).mapped());
     if (host.saving && !host.has_stalled_disk) {
       host.options.saved = std::exchange(host.saving, std::nullopt);
       client.on_saved({}, now);

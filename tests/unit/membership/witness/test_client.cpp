@@ -131,6 +131,23 @@ TEST_CASE_METHOD(Pair, "No node wins in an emptied store, and the nodes begin a 
   CHECK(objects.size() == 2);
 }
 
+TEST_CASE_METHOD(Pair, "Both nodes report a store that refuses writes quickly, but performs them slowly") {
+  write_time = 3200ms;
+  a.client->check(now);
+  run(10s);
+  for (const auto& host : hosts) {
+    CHECK(host.client->summary(now).claim_time >= write_time);
+    CHECK(host.client->view().trouble.empty());  // one slow cycle is normal
+  }
+  run(20s);
+  // The report must not end for a moment in each cycle.
+  for (int i = 0; i < 600; ++i, run(100ms))
+    for (const auto& host : hosts) REQUIRE(host.client->view().trouble.is(msg::witness::slow));
+  write_time = {};
+  run(30s);
+  CHECK(a.client->view().trouble.empty());
+}
+
 TEST_CASE_METHOD(Pair, "A store that ignores the condition suspends claims within one cycle") {
   a.ignores_condition = true;
   run(5min);
