@@ -17,6 +17,7 @@
 #include "common/message/codes/quorum.hpp"
 #include "common/message/codes/status.hpp"
 #include "common/message/codes/witness.hpp"
+#include "common/message/codes/witness_report.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/notices.hpp"
@@ -199,6 +200,18 @@ void put_held_starts(ClusterView& cluster, const cib::Document& document, const 
       cluster.warnings.push_back(std::move(warning));
 }
 
+/// Only the store gives the third vote, even if a node stops in order. A slow witness still has its vote.
+void put_witness_hazard(ClusterView& cluster, const cib::Document& document) {
+  // The reason has this form only while it does not count the witness's vote.
+  const auto votes = cluster.quorum_reason.find(msg::quorum::votes);
+  if (!cluster.quorate || votes.empty() || votes.argument("needed").text() != "2" ||
+      !cib::has_notice(document, cib::witness_notice))
+    return;
+  const auto held = cluster.quorum_reason.find(msg::witness::held_by);
+  cluster.warnings.push_back(held.empty() ? msg::witness_report::needs_both_nodes()
+                                          : msg::witness_report::needs_holder(held.argument("node")));
+}
+
 }  // namespace
 
 void announce_safe_mode(const cib::Document& document) {
@@ -237,6 +250,7 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
     cluster.warnings.push_back(
         msg::status::probe_refused(probe.resource, probe.node, model::without_embedded_secrets(probe.reason)));
   for (auto& notice : cib::notices(document)) cluster.warnings.push_back(std::move(notice));
+  put_witness_hazard(cluster, document);
   if (const auto rollback = manifest::pending_rollback(document))
     cluster.warnings.push_back(msg::rollback::pending(format_timestamp(rollback->deadline.seconds)));
   const auto holdings = temporary::read_holdings(document, snapshot.private_attributes, snapshot.fences);
