@@ -4,13 +4,33 @@
 
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "common/base/result.hpp"
 
 namespace relevo::http {
+
+/// The values of the proxy variables, in libcurl's syntax.
+struct Proxy {
+  std::string url{};         ///< empty: no proxy
+  std::string exceptions{};  ///< as in `no_proxy`
+
+  /// Returns the host of `url`.
+  [[nodiscard]] std::string host() const;
+};
+
+/// Replaces libcurl's lookups of host names. The certificate is still verified against the name.
+struct Connector {
+  /// Returns a TCP socket that is connected to the server or to the proxy. The session then owns it.
+  std::function<Result<int>(const std::string& host, std::uint16_t port)> connect;
+  /// Returns a numeric address of the server, for a SOCKS proxy that takes no names.
+  std::function<Result<std::string>(const std::string& host)> resolve;
+};
 
 /// One request and its limits.
 struct Request {
@@ -23,6 +43,8 @@ struct Request {
   std::string ca_file;                        ///< empty: the certificates of the system
   bool allow_plain_http = false;              ///< Set this only for a URL that the user gave.
   std::string label{};                        ///< replaces the URL in errors
+  std::optional<Proxy> proxy{};               ///< replaces the proxy variables of the environment
+  std::optional<Connector> connector{};       ///< needs `proxy`. send() returns its errors unchanged
 };
 
 /// A reply with any status. A server can echo a credential, so remove secrets from any part that you print.

@@ -25,12 +25,20 @@ WitnessLink::WitnessLink(io::Loop& loop, const io::Root& root, std::function<voi
       root_(root),
       state_path_(root.state_dir() + "/witness"),
       hold_path_(root.run_dir() + "/witness-vote"),
+      known_store_path_(root.state_dir() + "/witness-addresses"),
       step_(std::move(step)),
-      client_(loop, root, [this](const witness::Answer& answer) { step_(answer); }) {}
+      client_(loop, root, [this](const witness::Answer& answer) {
+        step_(answer);
+        save_known_store();
+      }) {}
 
 stack::WitnessFiles WitnessLink::load() {
   constexpr std::size_t longest_file = 4096;
   RetiredWitness::resume_all(loop_, root_, retired_);
+  // Without this file, the first request only has to wait for a name server.
+  const auto known = io::read_file(known_store_path_, witness::longest_packet).value_or("");
+  known_store_ = witness::decode_known_store(as_bytes(known)).value_or(witness::KnownStore{});
+  client_.restore(known_store_);
   stack::WitnessFiles files;
   const auto state = io::read_file(state_path_, longest_file);
   if (state) files.saved = witness::decode_saved(as_bytes(*state));
@@ -86,6 +94,24 @@ void WitnessLink::save(const witness::Saved& saved) {
                 [this, written, id = saved.device_id] {
                   step_(stack::WitnessSaved{id, *written ? UserMessage() : written->error().reason});
                 });
+}
+
+void WitnessLink::save_known_store() {
+  // One write at a time, so that they do not pile up behind a stalled disk.
+  if (is_saving_known_store_ || known_store_ == client_.known_store()) return;
+  is_saving_known_store_ = true;
+  const auto written = std::make_shared<Status>();
+  loop_.offload(
+      [written, path = known_store_path_, bytes = encode(client_.known_store())] {
+        *written = io::write_file_durably(path, as_text(bytes), 0600);
+      },
+      [this, written, known = client_.known_store()] {
+        is_saving_known_store_ = false;
+        // The next answer repeats a failed write. The state file in the same directory reports the cause.
+        if (!*written) return;
+        known_store_ = known;
+        save_known_store();
+      });
 }
 
 }  // namespace relevo::membership

@@ -1,4 +1,4 @@
-// The daemon's side of the witness: the two state files, and the connection to `relevo-witness`.
+// The daemon's side of the witness: the state files, and the connection to `relevo-witness`.
 #pragma once
 
 #include <functional>
@@ -32,12 +32,15 @@ class WitnessLink {
  private:
   Status write_hold(Duration lifetime);
   void save(const witness::Saved& saved);
+  void save_known_store();
 
   io::Loop& loop_;
   io::Root root_;
-  std::string state_path_, hold_path_;
+  std::string state_path_, hold_path_, known_store_path_;
   std::function<void(const stack::Input&)> step_;
   std::optional<witness::Hold> hold_;
+  witness::KnownStore known_store_;  ///< what was last read from its file, or written to it
+  bool is_saving_known_store_ = false;
   witness::StoreClient client_;
   std::list<RetiredWitness> retired_;
 };

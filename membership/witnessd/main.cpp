@@ -24,10 +24,11 @@ constexpr int most_threads = 64;
 
 void answer(const witness::Job& job, witness::Buckets& buckets) {
   const auto& store = job.store.config;
-  const auto result =
-      config::store_type(store).has_url ? buckets.perform(job) : perform_in_directory(store.location, job.request);
-  auto reply = result ? *result : witness::Answer{.error = result.error().reason};
-  reply.id = job.request.id;
+  witness::JobResult reply;
+  const auto result = config::store_type(store).has_url ? buckets.perform(job, reply.learned)
+                                                        : perform_in_directory(store.location, job.request);
+  reply.answer = result ? *result : witness::Answer{.error = result.error().reason};
+  reply.answer.id = job.request.id;
   const auto packet = encode(reply);
   ::send(STDIN_FILENO, packet.data(), packet.size(), MSG_NOSIGNAL);
 }

@@ -24,8 +24,16 @@ std::string word_in(const http::Reply& reply, const std::string& header, const s
   return is_word && word.size() < 64 ? word : std::string();
 }
 
-UserMessage cause_of(const config::WitnessConfig& store, const http::Reply& reply, const std::string& code) {
+std::string code_of(const http::Reply& reply) { return word_in(reply, "x-ms-error-code", "<Code>"); }
+
+/// A reverse proxy answers so while it has no route to the store.
+bool is_foreign_404(const Job& job, const http::Reply& reply) {
+  return reply.status == 404 && job.learned.names_missing_objects && code_of(reply).empty();
+}
+
+UserMessage cause_of(const Job& job, const http::Reply& reply, const std::string& code) {
   namespace text = msg::witness_store;
+  const auto& store = job.store.config;
   const auto status = std::to_string(reply.status) + (code.empty() ? "" : " " + code);
   const auto region = word_in(reply, "x-amz-bucket-region", "<Region>");
   if (code == "RequestTimeTooSkewed") return text::wrong_clock();
@@ -35,6 +43,8 @@ UserMessage cause_of(const config::WitnessConfig& store, const http::Reply& repl
   if (code == "InvalidAccessKeyId") return text::unknown_key();
   if (code == "SignatureDoesNotMatch") return text::wrong_secret();
   if (code == "ExpiredToken" || code == "InvalidToken") return text::session_expired();
+  if (is_foreign_404(job, reply)) return text::foreign_404(store.location);
+  if (is_temporary(job, reply)) return text::keeps_failing(store.location, status);
   if (reply.status == 404 || code == "InvalidBucketName") return text::no_bucket(store.location);
   if (reply.status / 100 == 3) return text::redirected(store.location);
   if (reply.status == 401 || reply.status == 403)
@@ -51,14 +61,25 @@ Answer interpret(const Job& job, const http::Reply& reply) {
   if (reply.status / 100 == 2)
     return {.kind = Answer::Kind::done,
             .body = verb == Request::Kind::read ? reply.body.substr(0, longest_object) : ""};
-  const auto code = word_in(reply, "x-ms-error-code", "<Code>");
+  const auto code = code_of(reply);
   if (verb == Request::Kind::create && (reply.status == 412 || code == "BlobAlreadyExists"))
     return {.kind = Answer::Kind::exists};
   // A missing bucket is a failure. The nodes would otherwise take it for a damaged log.
-  const bool is_absent = reply.status == 404 && (code.empty() || code == "NoSuchKey" || code == "BlobNotFound");
+  const bool is_absent =
+      names_missing_object(reply) || (reply.status == 404 && code.empty() && !is_foreign_404(job, reply));
   if (is_absent && verb != Request::Kind::create)
     return {.kind = verb == Request::Kind::read ? Answer::Kind::missing : Answer::Kind::done};
-  return {.error = cause_of(job.store.config, reply, code)};
+  return {.error = cause_of(job, reply, code)};
+}
+
+bool names_missing_object(const http::Reply& reply) {
+  return reply.status == 404 && (code_of(reply) == "NoSuchKey" || code_of(reply) == "BlobNotFound");
+}
+
+bool is_temporary(const Job& job, const http::Reply& reply) {
+  const int status = reply.status;
+  return status == 408 || status == 429 || (status / 100 == 5 && status != 501 && status != 505) ||
+         (status == 400 && code_of(reply) == "RequestTimeout") || is_foreign_404(job, reply);
 }
 
 std::optional<WallTime> date_of(const http::Reply& reply) {

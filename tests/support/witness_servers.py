@@ -31,6 +31,7 @@ from skips import exit_if_part_skipped, skip_part
 INSTALLED = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "relevo-tests/witness-servers"
 SEARCH_PATH = f"{INSTALLED}/bin:{os.environ.get('PATH', os.defpath)}:/usr/sbin"
 BUCKET, REGION = "witness", "us-east-1"
+STORE_NAME = "store.example.test"  # the certificate of MinIO is also valid for this name
 AMZ_DATE = "%Y%m%dT%H%M%SZ"
 START_LIMIT = 120
 AnyServer = TypeVar("AnyServer", bound="Server")
@@ -41,15 +42,15 @@ class Network(NamedTuple):
     address: str = "127.0.0.1"
     namespace: str | None = None
 
-    def open_socket(self) -> socket.socket:
+    def open_socket(self, kind: socket.SocketKind = socket.SOCK_STREAM) -> socket.socket:
         def open_in_namespace() -> socket.socket:
             with open(f"/run/netns/{self.namespace}") as file:
                 if ctypes.CDLL(None, use_errno=True).setns(file.fileno(), 0) != 0:
                     raise OSError(ctypes.get_errno(), f"cannot enter the network namespace {self.namespace}")
-            return socket.socket()
+            return socket.socket(type=kind)
 
         if not self.namespace:
-            return socket.socket()
+            return socket.socket(type=kind)
         with ThreadPoolExecutor(1) as thread:  # setns() affects only the calling thread
             return thread.submit(open_in_namespace).result()
 
@@ -239,7 +240,7 @@ class Minio(Server):
         if self.tls:
             for options in ("-subj /CN=test-ca -keyout ca.key -out ca.pem -addext keyUsage=keyCertSign",
                             "-subj /CN=store -keyout private.key -out public.crt -CA ca.pem -CAkey ca.key "
-                            f"-addext basicConstraints=CA:FALSE -addext subjectAltName=IP:{self.network.address}"):
+                            f"-addext basicConstraints=CA:FALSE -addext subjectAltName=IP:{self.network.address},DNS:{STORE_NAME}"):
                 subprocess.run(f"openssl req -x509 -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256 {options}".split(),
                                cwd=certificates, check=True, capture_output=True)
             self.ca_file = certificates / "ca.pem"

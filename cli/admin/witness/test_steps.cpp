@@ -72,8 +72,11 @@ class TestSteps {
     return answers_[0].kind == outcome && (!has_content || answers_[0].body == body) ? Status() : fail(otherwise);
   }
 
+  /// A request that was repeated after an error is refused if its first attempt has taken effect.
   Status create(const std::string& object, const std::string& body) {
-    return expect(Verb::create, object, Outcome::done, msg::witness_command::creation_refused(), body);
+    auto done = perform({{0, Verb::create, object, body}});
+    if (!done || answers_[0].kind == Outcome::done) return done;
+    return expect(Verb::read, object, Outcome::done, msg::witness_command::creation_refused(), body);
   }
 
   /// A claim consists of a creation and a read, and usually needs a new connection.
@@ -114,7 +117,14 @@ class TestSteps {
     auto done = perform(requests);
     wins = static_cast<unsigned>(std::ranges::count(answers_, Outcome::done, &witness::Answer::kind));
     if (wins > 1) return fail(msg::witness_command::several_winners());
-    if (!done || wins == 0) return done;
+    if (!done) return done;
+    if (wins == 0) {
+      // The winner may have been repeated, and refused because of its own object. Its content then identifies it.
+      // If the peer has a winner too, the race counts as won twice.
+      done = perform({{0, Verb::read, name("race", race)}});
+      wins = static_cast<unsigned>(std::ranges::count(requests, answers_[0].body, &witness::Request::body));
+      return done;
+    }
     const auto& winner = requests.at(std::ranges::find(answers_, Outcome::done, &witness::Answer::kind)->id);
     return expect(Verb::read, winner.name, Outcome::done, msg::witness_command::several_winners(), winner.body);
   }

@@ -36,7 +36,11 @@ StoreClient::StoreClient(io::Loop& loop, io::Root root, std::function<void(const
       starter_(loop.context(), io::Worker::AtEnd::leave) {}
 
 void StoreClient::send(const Store& store, const Request& request) {
-  Job job{store, request};
+  if (known_.location != store.config.location || known_.id != store.config.id) {
+    known_ = {store.config.location, store.config.id};
+    last_for_other_store_ = last_number_;
+  }
+  Job job{store, request, known_.learned};
   const auto number = job.request.id = ++last_number_;
   auto& pending = pending_.emplace(number, Pending{request.id, encode(job), io::Timer(loop_)}).first->second;
   pending.timer.after(answer_timeout, [this, number, sent = loop_.now(), location = store.config.location] {
@@ -90,13 +94,22 @@ void StoreClient::receive() {
   if (size == 0 || (size < 0 && errno != EAGAIN)) return disconnect(msg::witness_store::process_ended());
   socket_->wait([this] { receive(); });
   packet.resize(size < 0 ? 0 : static_cast<std::size_t>(size));
-  if (const auto answer = decode_answer(packet)) {
+  if (const auto result = decode_result(packet)) {
+    const auto& answer = result->answer;
+    learn(*result);
     last_answer_ = loop_.now();
     // That process shares the client's sandbox, which may be the cause.
-    if (has_own_process_ && answer->kind == Answer::Kind::failed && ::access(socket_path().c_str(), F_OK) == 0)
-      disconnect(answer->error);
-    finish(answer->id, *answer);
+    if (has_own_process_ && answer.kind == Answer::Kind::failed && ::access(socket_path().c_str(), F_OK) == 0)
+      disconnect(answer.error);
+    finish(answer.id, answer);
   }
+}
+
+void StoreClient::learn(const JobResult& result) {
+  if (result.answer.id <= last_for_other_store_) return;
+  auto& learned = known_.learned;
+  if (!result.learned.addresses.empty()) learned.addresses = result.learned.addresses;
+  learned.names_missing_objects = learned.names_missing_objects || result.learned.names_missing_objects;
 }
 
 void StoreClient::disconnect(const UserMessage& why) {

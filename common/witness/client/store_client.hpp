@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <utility>
 
 #include "common/io/loop.hpp"
 #include "common/io/readable.hpp"
@@ -22,6 +23,11 @@ class StoreClient {
   /// Never blocks. Each call gets one answer on a later turn of the loop, within 8 s. IDs may repeat.
   void send(const Store& store, const Request& request);
 
+  /// Returns what the answers have shown about the store of the last request. Each later job carries it.
+  [[nodiscard]] const KnownStore& known_store() const { return known_; }
+  /// Adopts what an earlier client has learned.
+  void restore(KnownStore known) { known_ = std::move(known); }
+
  private:
   struct Pending {
     std::uint64_t id;  ///< the caller's
@@ -32,6 +38,7 @@ class StoreClient {
   void connect();
   void flush();
   void receive();
+  void learn(const JobResult& result);
   void disconnect(const UserMessage& why);
   void finish(std::uint64_t number, Answer answer);
 
@@ -41,6 +48,8 @@ class StoreClient {
   std::unique_ptr<io::Readable> socket_;
   std::map<std::uint64_t, Pending> pending_;
   std::uint64_t last_number_ = 0;
+  KnownStore known_;
+  std::uint64_t last_for_other_store_ = 0;  ///< the results up to this number are about another store
   Instant last_answer_{};
   bool has_own_process_ = false;  ///< the socket of systemd was not available
   io::Timer retry_;

@@ -15,7 +15,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     std::abort();
   if (object_url("https://host/" + text, "a/b").find_first_of(" \r\n?#") != std::string::npos) std::abort();
   if (const auto job = decode_job(bytes); job && !decode_job(encode(*job))) std::abort();
-  (void)decode_answer(bytes);
+  (void)decode_result(bytes);
+  (void)decode_known_store(bytes);
   const relevo::http::Reply denial{403, {{"date", text}}, text};
   (void)date_of(denial);
   if (interpret({}, denial).kind != Answer::Kind::failed) std::abort();

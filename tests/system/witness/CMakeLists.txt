@@ -1,6 +1,6 @@
 # `relevo witness`, against real storage servers.
 foreach(scenario IN ITEMS refusals unsafe_stores changes moves closing_after_restart lone_removal lowered_votes azure stops recovery
-                          node_changes fencing update)
+                          node_changes fencing update name_servers proxy_settings temporary_errors)
   relevo_system_test(witness.${scenario} witness_commands.py ${scenario})
 endforeach()
 

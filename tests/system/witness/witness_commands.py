@@ -3,18 +3,21 @@
 usage: witness_commands.py SCENARIO
 """
 import contextlib
+import itertools
 import json
 import re
 import sys
 import threading
+import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
 from dialogs import on_terminal
 from labkit import RELEVO, VIP, Lab, Ownership, expect, main, run, wait_until
 from skips import need_program
+from witness_network import NameServer, connect_proxy
 from witness_proxy import FaultProxy, Faults
-from witness_servers import REGION, Apache, Azurite, Minio, Nginx, Reply, Server, lab_network
+from witness_servers import REGION, STORE_NAME, Apache, Azurite, Minio, Nginx, Reply, Server, lab_network
 
 WITNESS = "relevo quorum witness"
 ADD = f"{WITNESS} add"
@@ -27,6 +30,24 @@ class SetupOnlyProxy(FaultProxy):
 
     def answer(self, client: str, method: str, target: str, headers: dict[str, str], body: bytes) -> Reply | None:
         return super().answer(client, method, target, headers, body) if "/setup-test/" in target else None
+
+
+class FlakyProxy(FaultProxy):
+    """Fails every `period`th request of each node. Half of these requests take effect before they fail."""
+
+    def __init__(self, store: Server, period: int) -> None:
+        super().__init__(store)
+        self.period = period
+        self.failures: Iterator[Reply | None] = itertools.cycle([Reply(503, {}, b"<Code>SlowDown</Code>"), Reply(500, {}, b""), None])
+        self._counts: dict[str, Iterator[int]] = {}
+
+    def answer(self, client: str, method: str, target: str, headers: dict[str, str], body: bytes) -> Reply | None:
+        count = next(self._counts.setdefault(client, itertools.count(1)))
+        if count % self.period:
+            return super().answer(client, method, target, headers, body)
+        if self.period > 1 and count // self.period % 2:
+            super().answer(client, method, target, headers, body)
+        return next(self.failures)
 
 
 class Pair:
@@ -73,6 +94,13 @@ class Pair:
 
     def wait_for(self, state: str, node: str = "nodo1") -> None:
         wait_until(f"the witness is {state} on {node}", lambda: json.loads(self.shell(f"{WITNESS} status --json", node=node))["state"] == state, 60, 0.5)
+
+    def wait_for_status(self, text: str, node: str = "nodo1") -> str:
+        """Returns the output of `relevo status`, once it contains the text."""
+        def status() -> str:
+            output = str(self.lab.sh(node, "relevo", "status", check=False))
+            return output if text in output else ""
+        return str(wait_until(f"the status says '{text}'", status, 60, 0.5))
 
     def witness_id(self) -> str:
         return self.shell(f"grep -w id: {CONFIG}")
@@ -385,5 +413,70 @@ def update() -> None:
         pair.wait_for("ready")
 
 
-SCENARIOS = (refusals, unsafe_stores, changes, moves, closing_after_restart, lone_removal, lowered_votes, azure, stops, recovery, node_changes, fencing, update)
+def name_servers() -> None:
+    """The store has a name and TLS. Its first address is dead, and the name server fails with a node."""
+    with pair_and_proxy() as (pair, proxy), NameServer(pair.network, ["172.31.0.77", pair.network.address]) as names:
+        for node in NODES:
+            pair.shell(f"echo nameserver {pair.network.address} > /etc/resolv.conf", node=node)
+        add = f"{ADD} {pair.s3(proxy.store)}"
+        pair.refuses(add.replace(pair.network.address, "other.example.test"), "certificate")
+        pair.shell(add.replace(pair.network.address, STORE_NAME), "is ready")
+        pair.lab.wait_owner("nodo1")
+        time.sleep(16)  # the connection of the last check is then too old
+        names.is_silent = True
+        with pair.undisturbed():
+            pair.lab.lab("power-off", "nodo2")
+            pair.wait_for("holding")
+        pair.shell("relevo cluster stop --force; rm -f /run/relevo/witness-vote; relevo cluster start")
+        pair.wait_for("waiting")
+        pair.wait_for("holding")
+        pair.shell("relevo cluster stop --force; rm /var/lib/relevo/witness-addresses; relevo cluster start")
+        pair.wait_for_status(f"cannot look up {STORE_NAME}")
+
+
+def proxy_settings() -> None:
+    """A running daemon follows witness.env, and reaches a proxy by its name while the name server is silent."""
+    with (pair_and_proxy() as (pair, proxy), NameServer(pair.network, [pair.network.address]) as names,
+          connect_proxy(pair.network, proxy.store.port) as (port, targets)):
+        for node in NODES:
+            pair.shell(f"echo nameserver {pair.network.address} > /etc/resolv.conf", node=node)
+        pair.shell(f"{ADD} {pair.s3(proxy.store)}".replace(pair.network.address, STORE_NAME), "is ready")
+
+        def check_with(settings: str, *texts: str) -> None:
+            pair.shell(f"cat > /etc/relevo/witness.env; {WITNESS} status || true", *texts, stdin=settings)
+
+        check_with(f"https_proxy=http://proxy.example.test:{port}\n", "ready")
+        expect(set(targets) == {f"{STORE_NAME}:{proxy.store.port}"}, "the proxy gets the name of the store")
+        names.is_silent = True
+        check_with("https_proxy=http://proxy.example.test:1\n", "cannot connect", "proxy.example.test")
+        check_with(f"https_proxy=http://proxy.example.test:1\nno_proxy={STORE_NAME}\n", "ready")
+        targets.clear()
+        check_with(f"https_proxy='http://user:word@proxy.example.test:{port}'\n", "ready")
+        expect(targets, "a new connection goes through the proxy")
+
+
+def temporary_errors() -> None:
+    with Lab(2, bare=True) as lab, Minio(lab_network(lab.name)) as store, contextlib.ExitStack() as cleanup:
+        pair, proxy = Pair(lab), FlakyProxy(store, 7)
+        cleanup.enter_context(proxy)
+        add = f"{ADD} {pair.s3(store, proxy.url)}"
+        with proxy.faulty(Faults(strip_condition=True)):
+            pair.refuses(add, "overwrote")
+        pair.shell(add, "exactly one winner", "is ready")
+        hazard = "stopping either node takes down the other"
+        expect(hazard not in pair.shell("relevo status"), "occasional errors cause no warning")
+        pair.shell("relevo node standby nodo2")
+        usual, proxy.period, proxy.failures = proxy.failures, 1, itertools.repeat(Reply(404, {}, b"404 page not found"))
+        pair.shell(f"{WITNESS} status || true", "has not reached the store")
+        pair.wait_for_status(hazard)
+        proxy.failures = itertools.repeat(Reply(503, {}, b""))
+        lab.lab("power-off", "nodo2")
+        status = pair.wait_for_status("HTTP 503. Check the state and the load of the store, and any proxy in front of it. Restore")
+        expect("'relevo quorum expected-votes 1'. Warning:" in status and "unblock" not in status, "the status names the way out and its hazard")
+        proxy.failures, proxy.period = usual, 4
+        pair.wait_for("holding")
+
+
+SCENARIOS = (refusals, unsafe_stores, changes, moves, closing_after_restart, lone_removal, lowered_votes, azure, stops, recovery, node_changes, fencing, update,
+             name_servers, proxy_settings, temporary_errors)
 main({one.__name__: one for one in SCENARIOS}[sys.argv[1]])

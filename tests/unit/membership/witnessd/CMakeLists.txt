@@ -1,1 +1,1 @@
-relevo_test(unit_witness_store SOURCES test_store.cpp DEPS relevo_membership_witnessd)
+relevo_test(unit_witness_store SOURCES test_access.cpp test_store.cpp DEPS relevo_membership_witnessd)
