@@ -5,10 +5,12 @@
 
 #include <algorithm>
 
+#include "agents/address/handover.hpp"
 #include "agents/address/presence.hpp"
 #include "agents/address/record.hpp"
 #include "common/message/codes/agent.hpp"
 #include "common/net/lease.hpp"
+#include "resmgr/model/moving_address.hpp"
 #include "resmgr/model/ocf.hpp"
 
 namespace relevo::agents::ipaddr2 {
@@ -37,6 +39,7 @@ Action::Action(const Call& call, std::shared_ptr<RaisedLinks> raised_links)
             : call.action() == "validate-all" ? Task::validate
             : call.is_probe()                 ? Task::probe
                                               : Task::monitor),
+      is_moving_(task_ == Task::stop && call.meta(model::moving_address_attribute) == "true"),
       settings_(task_ == Task::stop ? read_settings(bare(call)) : read_settings(call)),
       raised_links_(std::move(raised_links)) {}
 
@@ -84,6 +87,8 @@ std::optional<Answer> Action::monitor(net::Host& host, Announcer& announcer) con
       return Answer{model::ocf_error, msg::agent::address_in_use(link->name, ip_text(s.ip))};
     case Condition::unlabelled:
       return Answer{model::ocf_error, msg::agent::label_missing(ip_text(s.ip), link->name, s.label)};
+    case Condition::unrouted:
+      return Answer{model::ocf_error, msg::agent::handover_unfinished(ip_text(s.ip))};
     case Condition::good:
       break;
   }
@@ -115,6 +120,7 @@ Answer Action::stop(net::Host& host, Announcer& announcer) const {
     const auto removed = host.remove_address(address, msg::agent::interface_by_index(link.index).text());
     if (!removed && removed.error().kind != ErrorKind::not_found) return {model::ocf_error, removed.error().reason};
   }
+  end_handover(s);
   return {};
 }
 

@@ -43,6 +43,8 @@ class Action {
   [[nodiscard]] std::optional<Answer> advance(net::Host& host, Announcer& announcer);
   /// Returns whether the action should come last in its batch. See net::is_primary().
   [[nodiscard]] bool removes_primary(net::Host& host) const;
+  /// Returns the address if this is a stop that gives it to another node, and otherwise null. See begin_handover().
+  [[nodiscard]] const Settings* moving_address() const { return is_moving_ && settings_ ? &*settings_ : nullptr; }
 
  private:
   using Clock = std::chrono::steady_clock;
@@ -58,6 +60,7 @@ class Action {
   Answer validate(net::Host& host) const;
 
   Task task_;
+  bool is_moving_;
   tl::expected<Settings, Answer> settings_;
   std::shared_ptr<RaisedLinks> raised_links_;
   Stage stage_ = Stage::first;

@@ -9,6 +9,7 @@
 #include <cerrno>
 #include <cstring>
 
+#include "agents/address/handover.hpp"
 #include "common/message/codes/agent.hpp"
 
 namespace relevo::agents::ipaddr2 {
@@ -18,6 +19,7 @@ Condition condition_of(const Settings& s, const net::InterfaceAddress& address, 
   if (address.dad_failed) return Condition::duplicate;
   // The carrier itself: the operational state is late by up to a second, in both directions.
   if (s.check_link_status && (!link.up || !link.lower_up)) return Condition::link_down;
+  if (is_handover_unfinished(s)) return Condition::unrouted;
   const bool labelled =
       s.label.empty() || s.ip.family == Address::Family::v6 || address.label == link.name + ":" + s.label;
   return labelled ? Condition::good : Condition::unlabelled;

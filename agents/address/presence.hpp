@@ -15,6 +15,7 @@ enum class Condition {
   link_down,   ///< there, but its interface has no carrier or is down
   unlabelled,  ///< there without the label asked for
   duplicate,   ///< IPv6: another host has it
+  unrouted,    ///< there, but an unfinished stop has deleted its local route
 };
 
 struct Presence {

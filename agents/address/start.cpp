@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "agents/address/actions.hpp"
+#include "agents/address/handover.hpp"
 #include "agents/address/presence.hpp"
 #include "agents/address/record.hpp"
 #include "common/message/codes/agent.hpp"
@@ -117,6 +118,8 @@ std::optional<Answer> Action::add(net::Host& host) {
   if (s.ip.family == Address::Family::v4) host.promote_secondaries(link_);
   const auto added = host.add_address(added_, link_.name);
   if (!added && added.error().kind != ErrorKind::exists) return Answer{code_of(added.error()), added.error().reason};
+  // Only a new address gets a new local route.
+  if (added) end_handover(s);
   return std::nullopt;
 }
 

@@ -1,1 +1,1 @@
-relevo_library(common_net SHELL DEPS relevo_common_base)
+relevo_library(common_net SHELL DEPS relevo_common_base Threads::Threads)

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "agents/address/batch_announcer.hpp"
+#include "agents/address/handover.hpp"
 #include "resmgr/daemon/agent_process.hpp"
 #include "resmgr/model/batched_address.hpp"
 
@@ -88,13 +89,21 @@ struct AddressBatches::Batch {
     // Listing the routes can take long. The node can lose quorum meanwhile, and an address that waits could expire.
     for (const auto& one : runs) action_of(*one).prepare(host);
     results.reserve(runs.size());
-    std::vector<Run*> last;
+    std::vector<Run*> moving, last;
+    std::vector<const agents::ipaddr2::Settings*> moving_addresses;
     for (const auto& one : runs) {
+      const auto* address = one->state == Run::State::killed ? nullptr : action_of(*one).moving_address();
+      if (address != nullptr) moving_addresses.push_back(address);
       if (action_of(*one).removes_primary(host))
         last.push_back(one.get());
+      else if (address != nullptr)
+        moving.push_back(one.get());
       else
         advance(*one, host, announcer);
     }
+    // All moving addresses share one listing of the sockets, and one time budget.
+    agents::ipaddr2::begin_handover(host, moving_addresses);
+    for (auto* one : moving) advance(*one, host, announcer);
     for (auto* one : last) advance(*one, host, announcer);
     // The leases can have ended during the batch, so the announcements need a current list.
     net::Host current;

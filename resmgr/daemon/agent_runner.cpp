@@ -24,6 +24,7 @@
 #include "resmgr/executor/fence_agent.hpp"
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/fence_agents.hpp"
+#include "resmgr/model/moving_address.hpp"
 #include "resmgr/model/watchdog_agents.hpp"
 
 namespace relevo::resmgr {
@@ -112,6 +113,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
   UnitRunner units;
   std::map<RunToken, std::unique_ptr<io::Child>> children;
   std::set<RunToken> missing_units;  ///< runs of the class `service` that need the init script
+  std::set<std::string> moving_addresses;  ///< resources whose latest stop has the mark, until it is spawned
   OnResult on_result;
   std::function<void(const Note&)> on_note;
 
@@ -140,6 +142,9 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
   }
 
   void perform(executor::Spawn& spawn) {
+    // The executor gives no meta attributes to a batched run.
+    if (spawn.task == "stop" && moving_addresses.erase(spawn.resource) > 0 && spawn.is_batched)
+      spawn.environment.emplace(std::string("OCF_RESKEY_CRM_meta_") + model::moving_address_attribute, "true");
     if (spawn.is_batched && spawn.task != "start" && !options.conditions.has_killed_processes(spawn.resource))
       return batches.add(std::move(spawn));
     waiting.add(std::move(spawn));
@@ -262,6 +267,11 @@ int AgentRunner::execute(executor::Operation operation, bool urgent) {
   // A stop cancels a blocked start. Otherwise the stop would be delayed, and the obsolete start would still run.
   if (operation.task == "stop" && impl_->waiting.is_start_blocked(operation.resource))
     cancel(operation.resource, "start", {});
+  if (operation.task == "stop") {
+    impl_->moving_addresses.erase(operation.resource);
+    const auto mark = operation.meta.find(model::moving_address_attribute);
+    if (mark != operation.meta.end() && mark->second == "true") impl_->moving_addresses.insert(operation.resource);
+  }
   impl_->step(executor::Execute{std::move(operation), urgent});
   return impl_->core.last_call_id();
 }

@@ -28,6 +28,7 @@ const AttributeRow* find_attribute_row(AttributeKind kind, std::string_view name
       {meta, "relevo-derived-timeouts", own_object},
       {meta, "relevo-drain", own_object},
       {meta, "relevo-local-files", own_object},
+      {meta, "relevo-moving", own_object},
       {meta, "relevo-parallel-addresses", own_object},
       {meta, "relevo-secret-*", own_object},            // A value decrypts only for its resource and parameter.
       {meta, "relevo-service", other_resources},        // `relevo service` changes and deletes what has this mark.

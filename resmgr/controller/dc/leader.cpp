@@ -10,6 +10,8 @@
 #include "resmgr/controller/local/grace_period.hpp"
 #include "resmgr/controller/replica/history.hpp"
 #include "resmgr/executor/core.hpp"
+#include "resmgr/model/address_agent.hpp"
+#include "resmgr/model/moving_address.hpp"
 #include "resmgr/model/ocf.hpp"
 #include "resmgr/model/placement_reason.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
@@ -20,6 +22,26 @@ namespace {
 
 constexpr std::size_t default_node_limit = 8;
 constexpr std::size_t default_address_limit = 256;
+
+/// Marks the stop of each address that the plan places on another node. Only such a stop resets the connections,
+/// because they survive a restart on the same node.
+void mark_moving_addresses(scheduler::Plan& plan) {
+  std::vector<std::uint32_t> targets(plan.resources.size(), scheduler::no_entry);
+  for (const auto& placement : plan.placements) targets[placement.resource] = placement.to;
+  for (auto& action : plan.actions) {
+    if (action.task != scheduler::Task::stop) continue;
+    const auto& resource = scheduler::resource_at(plan, action.resource);
+    if (!model::is_builtin_address_agent(resource.standard, resource.provider, resource.type)) continue;
+    if (const auto target = targets[action.resource]; target == scheduler::no_entry || target == action.node) continue;
+    // Other actions can share the table, so the stop gets a copy.
+    auto meta = action.meta == scheduler::no_entry ? scheduler::Attributes() : plan.attributes[action.meta];
+    std::erase_if(meta, [](const auto& entry) { return entry.first == model::moving_address_attribute; });
+    meta.emplace_back(model::moving_address_attribute, "true");
+    std::ranges::sort(meta);
+    action.meta = static_cast<std::uint32_t>(plan.attributes.size());
+    plan.attributes.push_back(std::move(meta));
+  }
+}
 
 transition::Limits limits_of(const scheduler::Pace& pace) {
   transition::Limits limits;
@@ -406,6 +428,7 @@ void Leader::plan(const Replica& replica, Instant now, WallTime wall, Duties& du
   const auto cluster = scheduler::read_cluster_state(replica.cib(), wall, utc_offset_);
   auto plan = scheduler::plan(replica.cib(), cluster, options);
   transition::mark_urgent_milestones(plan);
+  mark_moving_addresses(plan);
   placement_reasons_ = placement_reasons_of(cluster, plan);
   for (const auto& [resource, until] : refused_) on_change(now, until - now);
   replan_after_fence_delays(plan, delayed_fences(replica, true, now), now);

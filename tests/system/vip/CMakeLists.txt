@@ -1,6 +1,7 @@
 add_test(NAME system.vip COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/vip.py)
 add_test(NAME system.vip.grow COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/grow.py)
 add_test(NAME system.vip.many COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/many.py)
+add_test(NAME system.vip.connections COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/connections.py)
 add_test(NAME system.vip.container COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/container.py)
 foreach(part any_address probe hook hetzner digitalocean late_request)
   add_test(NAME system.vip.${part} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/routed.py ${part})

@@ -9,6 +9,8 @@
 #include <cerrno>
 
 #include "agents/address/delegate.hpp"
+#include "agents/address/handover.hpp"
+#include "agents/address/presence.hpp"
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/announcer.hpp"
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/probe_port.hpp"
 #include "common/io/fd.hpp"
@@ -23,6 +25,10 @@ Answer run_to_end(const Call& call) {
   ProcessAnnouncer announcer;
   Action action(call);
   action.release_lease();
+  if (const auto* address = action.moving_address(); address != nullptr && enter_namespace(*address)) {
+    net::Host host;
+    begin_handover(host, {address});
+  }
   for (;; ::poll(nullptr, 0, static_cast<int>(Action::poll_interval.count()))) {
     net::Host host;
     if (auto answer = action.advance(host, announcer)) return std::move(*answer);
