@@ -55,7 +55,7 @@ class Pacemaker(Relevo):
         nodes = "".join(f"node {{\nname: {name}\nnodeid: {number}\nring0_addr: 172.31.0.{10 + number}\n}}\n"
                         for number, name in enumerate(lab.nodes(), 1))
         conf = (f"totem {{\nversion: 2\ncluster_name: bench\ntransport: knet\n}}\nnodelist {{\n{nodes}}}\n"
-                "quorum {\nprovider: corosync_votequorum\n}\nlogging {\nto_syslog: no\n}\n")
+                f"quorum {{\nprovider: corosync_votequorum\ntwo_node: {int(lab.count == 2)}\n}}\nlogging {{\nto_syslog: no\n}}\n")
         self.sh(lab, host, f"rm -f /etc/corosync/corosync.conf; cat > /etc/corosync/corosync.conf <<END\n{conf}END\n"
                            "corosync; PCMK_logfacility=none setsid pacemakerd >/dev/null 2>&1 </dev/null &")
 

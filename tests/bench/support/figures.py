@@ -29,10 +29,17 @@ class Series:
         self.values[side].append(value)
 
     def median(self, side):
-        return statistics.median(self.values[side]) if self.values[side] else None
+        values = self.values[side]
+        if not values:
+            return None
+        middle = statistics.median(values)
+        # A measurement that was given up could have raised the median, unless it is above the middle ones already.
+        is_bound = any(isinstance(value, LowerBound) and value <= statistics.median_high(values) for value in values)
+        return LowerBound(middle) if is_bound else middle
 
     def line(self):
         ours, peer = self.median("ours"), self.median("peer")
-        r = ratio(ours, peer, self.more_is_better)
+        is_ours_bound = isinstance(ours, LowerBound)
+        r = None if is_ours_bound else ratio(ours, peer, self.more_is_better)
         above = ">" if isinstance(peer, LowerBound) else ""
-        return f"{self.name} ours {digits(ours)} peer {above}{digits(peer)} {self.unit} ratio {'-' if r is None else f'{above}{r:.2f}'}"
+        return f"{self.name} ours {'>' * is_ours_bound}{digits(ours)} peer {above}{digits(peer)} {self.unit} ratio {'-' if r is None else f'{above}{r:.2f}'}"
