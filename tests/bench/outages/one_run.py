@@ -87,7 +87,8 @@ def build_relevo(case: Case, lab: Lab, cleanup: contextlib.ExitStack) -> float |
         assert PREFERRED in delays and f'value="{RACE_DELAY}"' in delays, f"Pacemaker would get another fence delay than this: {delays}"
     shell(lab, PREFERRED, f"relevo service add {case.service} --vip {VIP}; relevo status wait")
     # A lab host boots within a second of a watchdog reset, and its return would end the outage early. A server needs minutes.
-    write_file(lab, PREFERRED, "/etc/systemd/system/relevo-membershipd.service.d/slow-boot.conf", "[Service]\nExecStartPre=/bin/sleep infinity\n")
+    for daemon in ("membershipd", "resmgrd"):
+        write_file(lab, PREFERRED, f"/etc/systemd/system/relevo-{daemon}.service.d/stay-down.conf", "[Unit]\nConditionPathExists=/nonexistent\n")
     nodes = json.loads(lab.sh(OTHER, "relevo", "fencing", "--json"))["nodes"] if case.is_fenced() else []
     return next((node["takeover_ms"] / 1000 for node in nodes if node["name"].startswith(PREFERRED) and node["takeover_ms"]), None)
 
