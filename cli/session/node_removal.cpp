@@ -6,12 +6,14 @@
 #include "cli/support/output.hpp"
 #include "common/base/text.hpp"
 #include "common/config/cluster_config.hpp"
+#include "common/io/local_time.hpp"
 #include "common/message/codes/hosts.hpp"
 #include "common/message/codes/status.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/doctor/fence_race.hpp"
+#include "resmgr/explain/unusable_devices.hpp"
 #include "resmgr/scheduler/fence_devices/devices.hpp"
 #include "resmgr/scheduler/holds/absent_nodes.hpp"
 
@@ -64,9 +66,13 @@ void warn_about_fencing(const std::string& root) {
   // A new cluster has fencing enabled by default, but nothing to recover.
   if (config && cib::bool_option(session->document(), "stonith-enabled") &&
       xml::first_element(session->document().section("resources")))
-    for (const auto& node : config->nodes)
-      if (!fencer::can_fence(session->document(), node.name))
-        print_warning(msg::status::node_cannot_be_fenced(node.name));
+    for (const auto& node : config->nodes) {
+      if (fencer::can_fence(session->document(), node.name)) continue;
+      const auto cause = relevo::explain::unusable_device_of(
+          scheduler::read_cluster_state(session->document(), io::local_now().at), node.name);
+      print_warning(cause.empty() ? msg::status::node_cannot_be_fenced(node.name)
+                                  : msg::status::node_device_unusable(node.name, cause));
+    }
   if (has_undecided_fence_race(*session))
     print_warning(msg::hosts::fence_delay_missing(session->snapshot().local_node));
 }

@@ -160,8 +160,8 @@ void judge_cluster(const Input& input, const ClusterState& cluster, Findings& ou
   judge_watchdogs(*input.cib, out);
   for (const auto& warning : input.status_warnings) {
     if (std::ranges::count(out, warning, &Finding::evidence) != 0) continue;
-    // The check fencing.device reports this warning.
-    if (warning.is(msg::status::node_cannot_be_fenced)) continue;
+    // The check fencing.device reports these warnings.
+    if (warning.is_any_of({msg::status::node_cannot_be_fenced, msg::status::node_device_unusable})) continue;
     const bool is_fault = warning.is_any_of({msg::cib::cannot_save_configuration, msg::cib::cannot_send_alerts,
                                              msg::cib::safe_mode, msg::cib::repeating_plan, msg::cib::storage_lost});
     out.push_back(

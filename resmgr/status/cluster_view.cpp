@@ -22,6 +22,7 @@
 #include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/explain/unusable_devices.hpp"
 #include "resmgr/fencer/fencer.hpp"
 #include "resmgr/manifest/state/rollback.hpp"
 #include "resmgr/model/secret.hpp"
@@ -130,18 +131,24 @@ const resmgr::Fence* current_failure(const std::vector<resmgr::Fence>& fences, s
 
 /// A node that has to be switched off first, and why that has not happened. One that is being fenced is no trouble yet.
 void put_unfenced(ClusterView& cluster, const cib::Document& document, const ClusterState& facts) {
-  // The quorum reason then names the next command, and nothing can be fenced before it.
+  // Nothing can be fenced before `relevo quorum unblock`, so the warning then names both commands in their order.
+  bool needs_unblock = false;
   const auto reason = typed_quorum_reason(cluster.quorum_reason);
   for (const auto code : std::initializer_list<MessageId>{msg::quorum::waiting_for_all, msg::witness::peer_has_claimed,
                                                           msg::witness::cannot_claim, msg::witness::no_record})
-    if (!reason.find(code).empty()) return;
+    needs_unblock = needs_unblock || !reason.find(code).empty();
   for (const auto& node : facts.nodes) {
     if (!node.unclean) continue;
     const auto* last = current_failure(cluster.fences, node.name);
     const bool is_reached = fencer::can_fence(document, std::string(node.name));
     if (is_reached && last == nullptr) continue;
-    cluster.warnings.push_back(msg::status::node_not_fenced(
-        node.name, is_reached ? msg::status::fencing_failed(last->reason_message()) : msg::status::no_fence_device()));
+    // A node that boots before its peer has only to wait, so the lack of a device alone gives no warning.
+    if (needs_unblock && last == nullptr) continue;
+    auto cause = is_reached ? msg::status::fencing_failed(last->reason_message())
+                            : explain::unusable_device_of(facts, std::string(node.name));
+    if (cause.empty()) cause = msg::status::no_fence_device();
+    const auto warning = needs_unblock ? msg::status::node_not_fenced_without_quorum : msg::status::node_not_fenced;
+    cluster.warnings.push_back(warning(node.name, cause));
   }
 }
 
@@ -151,6 +158,13 @@ void put_nodes_without_device(ClusterView& cluster, const cib::Document& documen
   for (const auto& node : facts.nodes) {
     if (node.unclean || node.kind != scheduler::NodeKind::cluster) continue;
     const std::string name(node.name);
+    // A node can run its own device, but not after it has failed. Only the other nodes count.
+    if (const auto cause = explain::unusable_device_of(facts, name);
+        !cause.empty() &&
+        fencer::fencing_levels_for(document, {name, false, explain::other_nodes(facts, name)}, facts.now).levels.empty()) {
+      cluster.warnings.push_back(msg::status::node_device_unusable(name, cause));
+      continue;
+    }
     // can_fence() reads the whole CIB again, so the usual cases come first.
     bool has_device = false, has_watchdog = cib::assumes_self_reset(document);
     for (const auto index : facts.resources.indexes()) {
@@ -169,7 +183,12 @@ void put_distrusted_devices(ClusterView& cluster, const cib::Document& document,
   for (const auto& use : fencer::distrusted_devices(document)) {
     const auto node = scheduler::find_node(facts, use.target);
     if (!node) continue;
-    const auto warning = facts.nodes[*node].online ? msg::fencing::distrust_warning_online : msg::fencing::distrust_warning;
+    // A test would skip a disabled device.
+    const auto device = scheduler::find_resource(facts, use.device);
+    const bool is_disabled = device && facts.resources[*device].options.target_role == scheduler::Role::stopped;
+    const auto warning = !facts.nodes[*node].online ? msg::fencing::distrust_warning
+                         : is_disabled              ? msg::status::disabled_device_distrusted
+                                                    : msg::fencing::distrust_warning_online;
     cluster.warnings.push_back(warning(use.device, use.target));
   }
 }

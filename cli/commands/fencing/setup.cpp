@@ -38,6 +38,7 @@
 #include "resmgr/explain/fencing_exemptions.hpp"
 #include "resmgr/model/stored_secret.hpp"
 #include "resmgr/procedure/sequence.hpp"
+#include "resmgr/scheduler/fence_devices/devices.hpp"
 
 namespace relevo::cli::fencing {
 namespace {
@@ -123,12 +124,21 @@ class Setup {
     situation_.nodes_without_device = fencing_plan::nodes_without_device(before_, io::local_now().at);
     for (auto& device : situation_.existing) {
       if (device.is_stale) std::erase(situation_.devices, device.id);
+      if (device.is_disabled && !device.is_stale) plan_enabling(device);
       const auto name = fencing_plan::password_parameter(*device.type, device.parameters);
       if (device.is_stale || !model::needs_decryption(edit::value_or(device.parameters, name))) continue;
       const auto password = session::read_secret(root_, before_, device.id, name);
       if (!password) print_warning(msg::fencing_change::password_unreadable(device.id, password.error().reason));
       device.parameters = edit::merged_pairs(device.parameters, {{name, password.value_or("")}});
     }
+  }
+
+  /// Enabling needs a confirmation. A script that cannot give one must not fail while the node has other fencing.
+  void plan_enabling(const fencing_plan::ExistingDevice& device) {
+    if (!options_.yes && !options_.plan && ::isatty(STDIN_FILENO) != 1 && fencer::can_fence(before_, device.node))
+      return print_warning(msg::fencing_change::device_stays_disabled(device.id, device.node));
+    enabled_.push_back(device.id);
+    situation_.devices.push_back(device.id);
   }
 
   /// Returns the parameters that change, or nothing for a new device.
@@ -170,7 +180,7 @@ class Setup {
   Status plan_delays() {
     const auto now = io::local_now().at;
     const auto placeholder = [](pugi::xml_node, const std::string&) -> Result<std::string> { return "lrm://"; };
-    const auto preview = fencing_plan::add_devices({before_}, {plan_.devices, placeholder}, now);
+    const auto preview = fencing_plan::add_devices({before_}, {plan_.devices, placeholder, "", {}, enabled_}, now);
     if (!preview.errors.empty()) return fail(ErrorKind::invalid, join_messages(preview.errors, "\n"));
     const auto after = cib::apply(before_, {preview.operations, "", "", "", now});
     if (!after) return pass(after.error());
@@ -226,6 +236,7 @@ class Setup {
       else if (!device.has_location)
         say("  Device {} gets a constraint, so that a node other than {} monitors it.", device.id, device.node);
     }
+    for (const auto& id : enabled_) say("  Device {} is enabled again.", id);
     for (const auto& id : obsolete_delays_) say("  Device {} loses its delay, which only two nodes need.", id);
     if (plan_.arrangement.disk)
       say("  The disk {} {}.", plan_.disk, overwrites_disk_ ? "is overwritten" : "already has an SBD header");
@@ -239,11 +250,16 @@ class Setup {
     for (const auto& warning : pauses_.warnings) print_warning(warning);
     for (const auto& limit : fencing_plan::limits_of(situation_, plan_.arrangement)) print_warning(limit);
     for (const auto& warning : device_warnings_) print_warning(warning);
+    // An earlier test may have disabled the device, and a status query cannot show that it now controls the node.
+    for (const auto& device : situation_.existing)
+      if (std::ranges::count(enabled_, device.id) != 0 &&
+          (!options_.reboots || device.node == cluster_.live->local_node))
+        print_warning(msg::fencing_change::device_enabled_untested(device.id, device.node));
   }
 
   Status confirm() const {
     const bool is_complete =
-        plan_.arrangement == fencing_plan::Arrangement{} && plan_.preferred_node.empty() &&
+        plan_.arrangement == fencing_plan::Arrangement{} && plan_.preferred_node.empty() && enabled_.empty() &&
         cib::bool_option(before_, "stonith-enabled") &&
         std::ranges::all_of(situation_.existing, [](const auto& one) { return one.has_location && !one.is_stale; });
     if (is_complete && !options_.reboots) return {};
@@ -319,7 +335,7 @@ class Setup {
       return session::encrypt_secret(session_, root_, device, fencing_plan::password_parameter(plan_.devices),
                                      password);
     };
-    return {plan_.devices, encrypt, plan_.preferred_node, obsolete_delays_};
+    return {plan_.devices, encrypt, plan_.preferred_node, obsolete_delays_, enabled_};
   }
 
   /// While fencing is enabled, the cluster can use a device at any time. Another node therefore tests it beforehand.
@@ -485,8 +501,9 @@ class Setup {
   fencing_plan::PauseProtection pauses_;
   std::vector<UserMessage> device_warnings_;
   std::vector<std::string> obsolete_delays_;
-  std::set<std::string> tested_;  ///< the nodes that have passed the reboot test
-  std::string unaffected_node_;   ///< the node that kept running after its device reported a reboot
+  std::vector<std::string> enabled_;  ///< the disabled devices that the setup enables
+  std::set<std::string> tested_;      ///< the nodes that have passed the reboot test
+  std::string unaffected_node_;       ///< the node that kept running after its device reported a reboot
   bool overwrites_disk_ = false;
   sbd_admin::NodeReports watchdogs_;
   std::vector<std::string> removed_options_;  ///< the quorum options that conflicted with the new quorum device

@@ -1,2 +1,3 @@
 relevo_library(cli_plans_fencing PURE DEPS relevo_common_base relevo_common_config relevo_common_xml relevo_resmgr_cib
-  relevo_resmgr_doctor relevo_resmgr_edit relevo_resmgr_forecast relevo_resmgr_model relevo_resmgr_scheduler)
+  relevo_resmgr_doctor relevo_resmgr_edit relevo_resmgr_explain relevo_resmgr_forecast relevo_resmgr_model
+  relevo_resmgr_scheduler)

@@ -10,6 +10,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/edit.hpp"
 #include "common/message/codes/fencing_setup.hpp"
+#include "common/message/codes/status.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/apply.hpp"
 #include "resmgr/cib/edit.hpp"
@@ -23,6 +24,7 @@
 #include "resmgr/edit/properties.hpp"
 #include "resmgr/edit/removal.hpp"
 #include "resmgr/edit/resource_settings.hpp"
+#include "resmgr/explain/unusable_devices.hpp"
 #include "resmgr/model/stored_secret.hpp"
 
 namespace relevo::cli::fencing_plan {
@@ -203,6 +205,7 @@ EditResult add_devices(const edit::EditContext& context, const DeviceChange& cha
     if (!device.has_location && !device.is_stale) monitor_from_other_node(device, draft);
   for (const auto& id : change.obsolete_delays)
     update_device(draft, id, "instance_attributes", {{"pcmk_delay_base", ""}});
+  for (const auto& id : change.enabled) update_device(draft, id, "meta_attributes", {{"target-role", ""}});
   if (result.errors.empty()) check_devices_are_used(change.devices, draft.document(), now, result);
   if (result.errors.empty() && !change.preferred_node.empty())
     delay_fencing_of(change.preferred_node, draft, now, result);
@@ -283,8 +286,13 @@ EditResult enable_fencing(const edit::EditContext& context, bool has_watchdog, W
   Draft draft(context.document);
   if (has_watchdog) add_fallback_levels(context.document, draft, now, result);
   // With fencing enabled, the resources of a node that cannot be fenced are never recovered.
-  for (const auto& [node, fencing] : levels_in(draft.document(), now))
-    if (fencing.levels.empty()) result.add_error(msg::fencing_setup::node_without_device(node));
+  const auto cluster = scheduler::read_cluster_state(draft.document(), now);
+  for (const auto& [node, fencing] : doctor::levels_by_node(draft.document(), cluster)) {
+    if (!fencing.levels.empty()) continue;
+    const auto cause = explain::unusable_device_of(cluster, node);
+    result.add_error(cause.empty() ? msg::fencing_setup::node_without_device(node)
+                                   : msg::status::node_device_unusable(node, cause));
+  }
   result.add(draft.operations());
   return result;
 }
@@ -303,8 +311,10 @@ EditResult revert_devices(const edit::EditContext& context, const cib::Document&
       resources.remove_child(current);
     }
   }
-  for (const auto& device : existing_devices(before))
+  for (const auto& device : existing_devices(before)) {
     if (!device.has_location) constraints.remove_child(xml::child(constraints, "rsc_location", location_id(device.id)));
+    if (device.is_disabled) update_device(draft, device.id, "meta_attributes", {{"target-role", "Stopped"}});
+  }
   for (const auto& earlier : edit::primitives_in(before.section("resources")))
     if (const auto device = edit::find_resource(draft.document(), std::string(xml::attribute_or(earlier, "id")));
         device && configured_delay(*device) != configured_delay(earlier))

@@ -21,6 +21,7 @@ struct DeviceChange {
   Encrypt encrypt{};
   std::string preferred_node{};                ///< wins a fence race; empty if there is none to decide
   std::vector<std::string> obsolete_delays{};  ///< the devices that lose their delay
+  std::vector<std::string> enabled{};          ///< the disabled devices that are enabled again
 };
 
 /// Creates or updates the devices, and delays the fencing of the preferred node.

@@ -76,7 +76,9 @@ ExistingDevices existing_devices(const cib::Document& document) {
         {id, node, &*type, parameters,
          std::ranges::none_of(nodes, [&](const std::string& name) { return equals_ignoring_case(name, node); }) &&
              !edit::is_remote_node(document, node),
-         !document.section("constraints").find_child_by_attribute("rsc_location", "rsc", id.c_str()).empty()});
+         !document.section("constraints").find_child_by_attribute("rsc_location", "rsc", id.c_str()).empty(),
+         equals_ignoring_case(edit::value_or(edit::configured_pairs(primitive, "meta_attributes"), "target-role"),
+                              "Stopped")});
   }
   return devices;
 }

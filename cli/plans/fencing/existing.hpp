@@ -17,6 +17,7 @@ struct ExistingDevice {
   edit::Pairs parameters{};   ///< without the delay against a fence race
   bool is_stale = false;      ///< its node is not in the cluster
   bool has_location = false;  ///< a location constraint refers to the device
+  bool is_disabled = false;
 };
 using ExistingDevices = std::vector<ExistingDevice>;
 

@@ -25,9 +25,12 @@ def named_commands(cluster: FencedCluster, node: str) -> list[str]:
 def follow_status(cluster: FencedCluster, node: str, absent: Collection[str] = ()) -> str:
     """Runs the one command that the status names, exactly as it is quoted, and returns it. The command must succeed.
 
+    If the status also announces a confirmation that must follow the unblock, only the unblock runs.
     The absent nodes are first powered off for good, because the status demands that before a node is declared dead.
     """
     commands = named_commands(cluster, node)
+    if UNBLOCK in commands:
+        commands = [command for command in commands if not command.startswith("relevo stonith confirm")]
     assert len(commands) == 1, f"the status of {node} must name one command, but names {commands}"
     assert commands != [UNBLOCK] or not cluster.witness or cluster.may_unblock, f"NEEDLESS UNBLOCK: {node} may claim the vote by itself"
     words = commands[0].split()

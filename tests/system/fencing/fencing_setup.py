@@ -219,7 +219,15 @@ def vmware() -> None:
         expect("fence-nodo2 is now disabled" in fencing(lab, f"{line} --user admin --vm nodo2=mail").stderr
                and "target-role=Stopped" in lab.sh("nodo1", "relevo", "stonith", "config", "fence-nodo2"),
                "an existing device that reboots another machine is disabled")
-        lab.sh("nodo1", "sh", "-ec", "relevo stonith update fence-nodo2 plug=nodo2.example.com; relevo stonith enable fence-nodo2 --wait")
+        expect("'relevo stonith enable fence-nodo2'" in lab.sh("nodo1", "relevo", "status"), "the status names the disabled device")
+        expect(fencing(lab, f"{line} --user admin --vm nodo2=mail").returncode == 1
+               and "target-role=Stopped" in lab.sh("nodo1", "relevo", "stonith", "config", "fence-nodo2"),
+               "the device stays disabled if it fails the test again")
+        lab.sh("nodo1", "relevo", "stonith", "update", "fence-nodo2", "plug=nodo2.example.com")
+        expect("Only a reboot proves" in fencing(lab, "setup --yes").stderr
+               and "target-role" not in lab.sh("nodo1", "relevo", "stonith", "config", "fence-nodo2"),
+               "a plain setup enables the device, and warns that it is unproven")
+        lab.sh("nodo1", "relevo", "stonith", "disable", "fence-nodo2")
         succeeds(lab, f"{line} --user admin", "nodo2.example.com was fenced, has rebooted")
         check_result(lab, "device")
         survives(lab, "pause", "nodo2")

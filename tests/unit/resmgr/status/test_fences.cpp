@@ -124,6 +124,7 @@ TEST_CASE("fences: the status keeps naming the confirmation while a failed fence
   CHECK(names_command({retry, fence("n2", "reboot", FenceState::failed, noon - 30, "n1", "no answer")}));
   CHECK_FALSE(names_command({retry, fence("n2", "reboot", FenceState::failed, noon - 3600, "n1", "no answer")}));
   CHECK_FALSE(names_command({retry, fence("n2", "reboot", FenceState::success, noon - 30)}));
-  // This reason names `relevo quorum unblock`, and the status must name only one command.
-  CHECK_FALSE(names_command({fence("n2", "reboot", FenceState::failed, noon)}, msg::quorum::waiting_for_all(1, 2)));
+  // `relevo quorum unblock` is enough, unless the device is known to fail.
+  CHECK_FALSE(names_command({}, msg::quorum::waiting_for_all(1, 2)));
+  CHECK(names_command({fence("n2", "reboot", FenceState::failed, noon)}, msg::quorum::waiting_for_all(1, 2)));
 }
