@@ -21,8 +21,10 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/limits.hpp"
+#include "resmgr/cib/notices.hpp"
 #include "resmgr/cib/offline/file_change.hpp"
 #include "resmgr/explain/fencing_exemptions.hpp"
+#include "resmgr/explain/offline_nodes.hpp"
 #include "resmgr/status/conditions.hpp"
 #include "resmgr/status/plan_text.hpp"
 
@@ -52,6 +54,15 @@ void warn_about_exemptions(const cib::Document& before, std::string_view text_be
   if (!has_value(text_before) && std::ranges::none_of(change.operations, has_value, &cib::Operation::xml)) return;
   if (const auto after = cib::apply(before, change))
     for (const auto& warning : relevo::explain::new_exemption_warnings(before, after->document)) print_warning(warning);
+}
+
+/// Warns if the change, which the cluster has accepted, is a hazard for a node that is offline.
+void warn_about_offline_nodes(const cib::Document& before, const cib::Change& change) {
+  // In safe mode, evaluating the configuration could crash this command too.
+  if (!relevo::explain::has_offline_node(before) || cib::has_notice(before, cib::safe_mode_notice)) return;
+  if (const auto after = cib::apply(before, change))
+    for (const auto& warning : relevo::explain::offline_node_warnings(before, after->document, io::local_now()))
+      print_warning(warning);
 }
 
 Status write_cib_file(const std::string& file, const std::string& text) {
@@ -156,6 +167,7 @@ Status Session::write(const cib::Change& change) {
   if (!version) return pass(version.error());
   steps_.record(document_.version(), *version);
   warn_about_exemptions(document_, snapshot_.cib, change);
+  warn_about_offline_nodes(document_, change);
   return {};
 }
 

@@ -8,7 +8,9 @@
 #include "cli/admin/witness/state.hpp"
 #include "cli/session/session.hpp"
 #include "cli/supervisor/ring.hpp"
+#include "cli/support/output.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/hosts.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/notices.hpp"
@@ -83,6 +85,31 @@ bool stop_causes_reset(const std::string& prefix) {
   };
   return std::ranges::any_of(cib::node_watchdogs(session->document()), is_armed) &&
          std::ranges::any_of(session->snapshot().private_attributes, needs_withdrawal);
+}
+
+void warn_about_later_fences(const std::string& prefix, std::vector<std::string> nodes) {
+  // A resource manager that hangs, or a configuration that crashes the scheduler, must not prevent the stop.
+  if (!supervisor::resmgr_answers(io::find_root(prefix))) return;
+  const auto session = session::Session::open_for_tool(prefix, "", 5s);
+  if (!session || cib::has_notice(session->document(), cib::safe_mode_notice)) return;
+  if (nodes.empty()) nodes.push_back(session->snapshot().local_node);
+  const auto now = io::local_now();
+  const auto cluster = scheduler::read_cluster_state(session->document(), now.at, now.utc_offset);
+  // The history of the resources is lost when the last node stops.
+  const auto remains = [&](const scheduler::Node& node) {
+    return node.online && std::ranges::count(nodes, node.name) == 0;
+  };
+  if (!cluster.options.fencing || std::ranges::none_of(cluster.nodes, remains)) return;
+  for (const auto& name : nodes) {
+    const auto node = scheduler::find_node(cluster, name);
+    if (!node || !cluster.nodes[*node].online) continue;
+    // A fence device counts too, so a node without any service is also fenced.
+    const auto stays_active = [&](const scheduler::Instance& instance) {
+      return (cluster.nodes[*node].maintenance || !cluster.resources[instance.resource].options.managed) &&
+             std::ranges::any_of(instance.active, [&](auto record) { return cluster.histories[record].node == *node; });
+    };
+    if (std::ranges::any_of(cluster.instances, stays_active)) print_warning(msg::hosts::stop_leads_to_fence(name));
+  }
 }
 
 std::vector<std::string> resources_left_on(const std::string& prefix, const std::string& node) {

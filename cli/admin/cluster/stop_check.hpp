@@ -17,6 +17,10 @@ namespace relevo::cli::cluster_admin {
 /// its promise cannot be withdrawn: no other node is online to store that, or the membership daemon is too old.
 [[nodiscard]] bool stop_causes_reset(const std::string& prefix);
 
+/// Warns about each of `nodes` that would leave unmanaged resources running, and would be fenced when they are managed
+/// again. No `nodes` means this node.
+void warn_about_later_fences(const std::string& prefix, std::vector<std::string> nodes = {});
+
 /// Returns the resources that would be active on `node` after a clean stop, because the cluster does not manage them.
 /// For a node that has stopped, these are the resources that it has left running. Empty if the cluster is not running.
 [[nodiscard]] std::vector<std::string> resources_left_on(const std::string& prefix, const std::string& node);

@@ -15,8 +15,8 @@ void warn_if_both_nodes_are_needed(const std::string& path, const std::string& t
   if (!config || config->nodes.size() != 2) return;
   if (config->quorum.two_node || config->quorum.auto_tie_breaker || config->quorum.device.configured) return;
   say("Warning: the cluster now has two nodes and no quorum device. If one node fails, the other loses quorum. "
-      "To prevent this, configure fencing, set quorum.two_node: 1 in {}, and run 'relevo membership reload'.",
-      path);
+      "To prevent this, configure fencing, and run 'relevo crm corosync set quorum.two_node 1' and "
+      "'relevo membership reload'.");
 }
 
 }  // namespace

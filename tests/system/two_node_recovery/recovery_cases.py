@@ -4,6 +4,7 @@ The cases of a group share one lab. After each case, no service may have run twi
 """
 import argparse
 import random
+import re
 import shutil
 import sys
 import threading
@@ -14,9 +15,9 @@ from disturbances import isolating
 from fenced_cluster import FencedCluster
 from fencing_round import MANAGER, MEMBERSHIP, Round
 from lab_hosts import GRACE, full_name, now
-from labkit import expect, main, wait_until
+from labkit import VIP, expect, main, wait_until
 from outages import HANG_LIMIT, hanging, stopped, without_carrier, without_power
-from recovery import await_services, distrusted_devices, follow_status, named_commands
+from recovery import UNBLOCK, await_services, distrusted_devices, follow_status, named_commands
 from testhosts import need_systemd
 
 NODE, PEER = "nodo1", "nodo2"
@@ -120,7 +121,7 @@ def failing_device_can_be_changed_before_it_has_fenced(r: Round) -> None:
     began = now()
     r.cluster.device.address = "new"
     with hanging(r, PEER):
-        wait_until("a failed fence", lambda: any(at > began and "in vain: reboot" in text for at, text in r.cluster.device.history))
+        wait_until("a failed fence", lambda: any(at > began and re.search("in vain: (off|reboot)", text) for at, text in r.cluster.device.history))
         r.run(NODE, "timeout", "50", "relevo", "stonith", "update", "fence", "address=new")
         expect(fenced_nodes(r, began) == [PEER], "the change was acknowledged only after the fence")
         await_services(r.cluster, [PEER], began, limit=QUICK)
@@ -260,6 +261,88 @@ def fence_is_retried_when_the_device_returns_after_a_minute(r: Round) -> None:
         expect(not r.cluster.settle(), f"{PEER} is back")
 
 
+def output_of(r: Round, node: str, line: str) -> str:
+    """Runs a command line that must succeed."""
+    done = r.cluster.attempt(node, "sh", "-ec", line)
+    assert done.returncode == 0, f"{node}: {line}: exit {done.returncode}: {done.stdout}{done.stderr}"
+    return done.stdout + done.stderr
+
+
+def status_names_the_repair_of_an_unusable_device(r: Round) -> None:
+    for defect, repair in (("stonith disable fence", "stonith enable fence"),
+                           (f"constraint location add ban fence {full_name(NODE)} -INFINITY", "constraint delete ban"),
+                           ("property set symmetric-cluster=false", "constraint location fence prefers")):
+        output_of(r, NODE, f"relevo {defect}")
+        commands = named_commands(r.cluster, NODE)
+        expect(commands and all(command.startswith(f"relevo {repair}") for command in commands), f"after '{defect}', the status names {commands}")
+        output_of(r, NODE, "; ".join(commands))
+        expect("cannot be fenced" not in output_of(r, NODE, "relevo status"), "both nodes can be fenced again")
+    output_of(r, NODE, "relevo property set symmetric-cluster=true")
+
+
+def disabled_device_of_a_lost_node_can_be_enabled(r: Round) -> None:
+    began = now()
+    output_of(r, NODE, "relevo stonith disable fence --wait")
+    with hanging(r, PEER):
+        wait_until("the status names the device", lambda: f"relevo stonith confirm {full_name(PEER)}" in named_commands(r.cluster, NODE), every=0.3)
+        expect("relevo stonith enable fence" in named_commands(r.cluster, NODE), "the status offers to enable the device")
+        output_of(r, NODE, "relevo stonith enable fence")
+        await_services(r.cluster, [PEER], began, limit=QUICK)
+
+
+def status_names_unblock_and_confirm_together(r: Round) -> None:
+    began, confirm = now(), f"relevo stonith confirm {full_name(PEER)}"
+    with r.cluster.device.away(), without_power(r, PEER):
+        wait_until("a failed fence", lambda: confirm in named_commands(r.cluster, NODE), every=0.3)
+        r.crash(NODE, MEMBERSHIP)
+        wait_until("the status names the unblock", lambda: UNBLOCK in named_commands(r.cluster, NODE), every=0.3)
+        time.sleep(GRACE + 1)  # the node stops its services
+        commands = named_commands(r.cluster, NODE)
+        expect(commands == [UNBLOCK, confirm], f"the status names both commands: {commands}")
+        output_of(r, NODE, "; ".join(f"{command} --force" for command in commands))
+        await_services(r.cluster, [PEER], began, limit=QUICK)
+
+
+def stop_during_maintenance_warns_about_the_fence(r: Round) -> None:
+    for starts_first in (True, False):
+        began = now()
+        output_of(r, NODE, "relevo property set maintenance-mode=true")
+        expect(f"{full_name(PEER)} will be fenced" in output_of(r, PEER, "relevo cluster stop"), "the stop warns")
+        if starts_first:
+            output_of(r, PEER, "relevo cluster start")
+            wait_until(f"{PEER} has joined", lambda: not r.cluster.cluster_problem())
+        else:
+            r.cluster.device.requested.add(PEER)
+        said = output_of(r, NODE, "relevo property set maintenance-mode=false")
+        expect((f"now fences {full_name(PEER)}" in said) != starts_first, "the end of the maintenance warns only if the node is still stopped")
+        expect(not r.cluster.settle() and fenced_nodes(r, began) == ([] if starts_first else [PEER]), "only a node that is still stopped is fenced")
+    r.cluster.device.requested.clear()
+
+
+def enabling_fencing_warns_about_an_offline_node(r: Round) -> None:
+    switch = "relevo property set stonith-enabled=false; relevo property set stonith-enabled=true"
+    expect("is offline" not in output_of(r, NODE, switch), "there is no warning while both nodes are online")
+    expect("fenced" not in output_of(r, PEER, "relevo cluster stop"), "an ordinary stop does not warn")
+    expect(f"Run 'relevo cluster start' on {full_name(PEER)}" in output_of(r, NODE, switch), "the warning names the node and the safe step")
+    output_of(r, PEER, "relevo cluster start")
+
+
+def end_of_the_tie_breaker_names_the_commands_that_restore_two_node(r: Round) -> None:
+    said = output_of(r, NODE, "relevo quorum update auto_tie_breaker=1; relevo quorum update auto_tie_breaker=0")
+    output_of(r, NODE, "; ".join(re.findall(r"'(relevo [^']+)'", said)))
+    for node in r.nodes:
+        expect("2Node" in output_of(r, node, "relevo quorum status"), f"{node} uses two_node again")
+
+
+def full_run_directory_is_the_reason_of_a_failed_start(r: Round) -> None:
+    output_of(r, PEER, "mount -o remount,size=8m /run; cat /dev/zero > /run/filler || true")
+    output_of(r, NODE, f"relevo resource create address ocf:heartbeat:IPaddr2 ip={VIP} meta failure-timeout=0 --disabled;"
+              f"relevo constraint location address prefers {full_name(PEER)}=100; relevo resource enable address")
+    wait_until("the status names the cause", lambda: re.search("address start .*No space left on device", output_of(r, NODE, "relevo status")), every=0.3)
+    output_of(r, PEER, "rm /run/filler; mount -o remount,size=50% /run")
+    output_of(r, NODE, "relevo resource cleanup address; relevo resource delete address")
+
+
 GROUPS: dict[str, list[Callable[[Round], None]]] = {
     "lost_peer": [crash_of_the_membership_daemon_stops_nothing, restart_of_the_membership_unit_stops_the_resources_first,
                   node_without_a_carrier_loses_the_fence_race,
@@ -269,6 +352,10 @@ GROUPS: dict[str, list[Callable[[Round], None]]] = {
     "arbiter": [stopped_peer_stays_clean_after_a_loss_of_the_arbiter, renewal_of_a_lone_node_ends_maintenance_mode,
                 interrupted_renewal_completes_its_restart, stop_during_a_short_outage_causes_no_fence],
     "three_nodes": [stop_during_a_short_outage_causes_no_fence, deleting_an_unclean_node_does_not_replace_its_fence],
+    "advice": [status_names_the_repair_of_an_unusable_device, disabled_device_of_a_lost_node_can_be_enabled,
+               status_names_unblock_and_confirm_together, stop_during_maintenance_warns_about_the_fence,
+               enabling_fencing_warns_about_an_offline_node, end_of_the_tie_breaker_names_the_commands_that_restore_two_node,
+               full_run_directory_is_the_reason_of_a_failed_start],
     "reload": [power_loss_before_a_reload_leaves_one_configuration],
     "long_outage": [fence_is_retried_when_the_device_returns_after_a_minute],
 }
