@@ -102,6 +102,7 @@ class Race {
 struct AddressBook::State {
   struct Host {
     Addresses addresses;
+    Addresses proven;  ///< the last one that has worked. It stays, because a name server can give a wrong answer
     bool is_looking_up = false;
     UserMessage error;  ///< of the last lookup that has ended
   };
@@ -130,7 +131,7 @@ AddressBook::AddressBook(Lookup lookup) : state_(std::make_shared<State>()) { st
 
 void AddressBook::restore(const std::string& host, const Addresses& addresses) {
   const std::lock_guard lock(state_->mutex);
-  if (auto& current = state_->hosts[host].addresses; current.empty()) current = addresses;
+  if (auto& entry = state_->hosts[host]; entry.addresses.empty()) entry.addresses = entry.proven = addresses;
 }
 
 Addresses AddressBook::known(const std::string& host) const {
@@ -147,6 +148,8 @@ Result<Addresses> AddressBook::resolve(const std::string& host, Deadline deadlin
       const std::lock_guard own_lock(state->mutex);
       auto& result = state->hosts[host];
       if (found && !found->empty()) result.addresses = in_order_of(result.addresses, *found);
+      for (const auto& address : result.proven)
+        if (!contains(result.addresses, address)) result.addresses.push_back(address);
       result.error = found ? UserMessage() : found.error().reason;
       result.is_looking_up = false;
       state->lookup_ended.notify_all();
@@ -177,7 +180,9 @@ void AddressBook::on_request(const std::string& host, const std::string& address
 
 void AddressBook::on_success(const std::string& host, const std::string& address) {
   const std::lock_guard lock(state_->mutex);
-  std::ranges::stable_partition(state_->hosts[host].addresses, [&](const std::string& one) { return one == address; });
+  auto& entry = state_->hosts[host];
+  std::ranges::stable_partition(entry.addresses, [&](const std::string& one) { return one == address; });
+  if (contains(entry.addresses, address)) entry.proven = {address};
 }
 
 }  // namespace relevo::witness

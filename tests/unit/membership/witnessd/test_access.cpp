@@ -56,6 +56,14 @@ TEST_CASE_METHOD(SlowNames, "A connection waits for no name server and for no de
   CHECK(book.connect("store", alive.port, in(5s)).value().address == "127.0.0.1");
 }
 
+TEST_CASE_METHOD(SlowNames, "A wrong answer of a name server does not replace the address that has worked") {
+  const Listener alive(1);
+  book.restore("store", {"127.0.0.1"});
+  answer(Addresses{"127.0.0.9"});
+  for (const auto end = in(5s); book.resolve("store", end).value().size() == 1;) REQUIRE(in(0s) < end);
+  CHECK(book.connect("store", alive.port, in(5s)).value().address == "127.0.0.1");
+}
+
 TEST_CASE_METHOD(SlowNames, "Without a known address, the error names the name server") {
   CHECK(book.connect("store", 1, in(20ms)).error().reason == msg::witness_store::lookup_unanswered("store"));
   answer(Addresses{"127.0.0.1"});
@@ -81,8 +89,9 @@ TEST_CASE_METHOD(SlowNames, "A connection in progress follows a store that has m
   REQUIRE(connecting.wait_for(100ms) == std::future_status::timeout);
   answer(Addresses{"127.0.0.1"});
   CHECK(connecting.get().value().address == "127.0.0.1");
+  book.on_success("store", "127.0.0.1");
   book.restore("store", {"127.0.0.2"});
-  CHECK(book.known("store") == Addresses{"127.0.0.1"});
+  for (const auto end = in(5s); book.resolve("store", end).value() != Addresses{"127.0.0.1"};) REQUIRE(in(0s) < end);
 }
 
 TEST_CASE_METHOD(SlowNames, "A repeated request prefers another address, until one has answered") {
