@@ -78,20 +78,23 @@ bool PowerRestorer::advance(Duty& duty, const Replica& replica, const JobContext
   // An `on` must not counteract a later fence, or an administrator who has confirmed that the node is off.
   if (const auto* newest = replica.fences().newest(name); newest != nullptr && newest->number > cut.fence) return false;
   // The first attempt runs even for a node that is back, because that may have a second power supply.
-  const bool must_try = duty.is_own && duty.failures == 0 && !cut.outlets.empty();
+  const bool must_try = duty.awaits_first_attempt();
   if (!must_try && replica.is_in_ring(cut.node)) return false;
   if (!std::exchange(duty.is_recorded, true))
     out.attributes.push_back({name, duty_attribute(), cut.outlets.empty() ? std::string(any_outlet) : join(cut.outlets, ",")});
   // Without quorum, another partition may be fencing the node. The first attempt only does what a `reboot` would have.
   if (!must_try && !replica.may_fence()) return true;
   if (!duty.job && now >= duty.next_attempt) {
-    if ((duty.failures > 0 || !duty.is_own) && is_in_maintenance(replica, cut.node, wall)) {
+    if ((duty.attempts > 0 || !duty.is_own) && is_in_maintenance(replica, cut.node, wall)) {
       duty.next_attempt = now + pause_after_failures(duty.failures + 1);
       return true;
     }
     fencer::JobRequest job_request{name, "reboot", {}, {}, wall, fencer::Purpose::restore_power};
     job_request.outlets = cut.outlets;
-    if (!cut.is_confirmed && duty.failures == 0) job_request.delay = wait_for_late_off;
+    if (!cut.is_confirmed && duty.attempts == 0) {
+      job_request.delay = wait_for_late_off;
+      duty.late_off_ends = now + replica.option("stonith-timeout");
+    }
     duty.job.emplace(replica, context, std::move(job_request), fmt::format("power:on{}:{:x}", ++jobs_made_, instance_),
                      instance_, now);
   }
@@ -100,8 +103,14 @@ bool PowerRestorer::advance(Duty& duty, const Replica& replica, const JobContext
   duty.job->send(out.messages, wall);
   const auto outcome = duty.job->outcome();
   if (!outcome) return true;
-  if (outcome->success) return false;
   duty.job.reset();
+  ++duty.attempts;
+  if (outcome->success) {
+    // The killed agent would have waited for its `off` up to its timeout, so the `on` is repeated for that long.
+    duty.next_attempt = now + 2 * wait_for_late_off;
+    if (std::exchange(duty.failures, 0) > 0) out.attributes.push_back({name, std::string(cib::power_on_notice), {}});
+    return now < duty.late_off_ends;
+  }
   duty.next_attempt = now + pause_after_failures(++duty.failures);
   if (duty.failures == 1) {
     out.notes.push_back({Level::warning, msg::self_fencing::power_on_failed(name, outcome->reason)});
@@ -133,10 +142,7 @@ void PowerRestorer::send_again() {
 }
 
 bool PowerRestorer::owes_first_attempt() const {
-  return std::ranges::any_of(duties_, [](const auto& entry) {
-    const Duty& duty = entry.second;
-    return duty.is_own && duty.failures == 0 && duty.cut.is_confirmed && !duty.cut.outlets.empty();
-  });
+  return std::ranges::any_of(duties_, [](const auto& entry) { return entry.second.awaits_first_attempt(); });
 }
 
 std::optional<Instant> PowerRestorer::next_deadline(Instant last_step) const {

@@ -48,7 +48,7 @@ class PowerRestorer {
   void on_departure(const std::string& node, Instant now);
   /// Called after a sync, which discards unordered calls.
   void send_again();
-  /// Returns whether a node that this process has switched off still awaits its first `on`.
+  /// Returns whether a node that this process may have switched off still awaits its first `on`.
   [[nodiscard]] bool owes_first_attempt() const;
   /// Returns the first deadline after `last_step`.
   [[nodiscard]] std::optional<Instant> next_deadline(Instant last_step) const;
@@ -58,9 +58,11 @@ class PowerRestorer {
     PowerCut cut;
     bool is_own = true;  ///< this process has fenced the node
     bool is_recorded = false;
-    int failures = 0;
+    int attempts = 0, failures = 0;  ///< that have ended
     Instant next_attempt{};
+    Instant late_off_ends{};  ///< until then, the `off` of a killed agent can still take effect
     std::optional<FenceJob> job{};
+    [[nodiscard]] bool awaits_first_attempt() const { return is_own && attempts == 0 && !cut.outlets.empty(); }
   };
   /// Takes on the recorded duties for which this node has become responsible.
   void adopt(const Replica& replica);
