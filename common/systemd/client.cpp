@@ -8,10 +8,12 @@
 #include <systemd/sd-daemon.h>
 
 #include <cerrno>
+#include <csignal>
 #include <cstdlib>
 #include <map>
 #include <string_view>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "common/io/fd.hpp"
@@ -36,6 +38,7 @@ constexpr auto write_retry_delay = std::chrono::milliseconds(5);
 using Bus = std::unique_ptr<sd_bus, sd_bus* (*)(sd_bus*)>;
 using Message = std::unique_ptr<sd_bus_message, sd_bus_message* (*)(sd_bus_message*)>;
 using Reply = tl::expected<sd_bus_message*, CallError>;
+using Arguments = std::vector<std::variant<std::string, std::int32_t>>;
 
 /// Copies a string that libsystemd has allocated, and frees it.
 std::string take_string(char* text) {
@@ -141,6 +144,7 @@ bool read_property(sd_bus_message* message, std::string_view name, UnitState& un
   if (name == "KillMode") return read_string(message, unit.kill_mode);
   if (name == "ControlGroup") return read_string(message, unit.control_group);
   if (name == "RemainAfterExit") return read_flag(message, unit.remains_after_exit);
+  if (name == "SendSIGKILL") return read_flag(message, unit.sends_sigkill);
   if (name == "RefuseManualStart") return read_flag(message, unit.refuses_manual_start);
   if (name == "RefuseManualStop") return read_flag(message, unit.refuses_manual_stop);
   if (name == "Conditions") return read_conditions(message, unit.has_own_conditions);
@@ -192,8 +196,7 @@ class Client::Impl : public std::enable_shared_from_this<Impl> {
  public:
   Impl(io::Loop& loop, Signals signals) : loop_(loop), signals_(std::move(signals)), timer_(loop) {}
 
-  /// Calls a method that takes only strings.
-  void call(const char* path, const char* interface, const char* method, const std::vector<std::string>& arguments,
+  void call(const char* path, const char* interface, const char* method, const Arguments& arguments,
             std::function<void(Reply)> done) {
     std::uint64_t cookie = 0;
     if (const int status = send(path, interface, method, arguments, cookie); status < 0) {
@@ -263,15 +266,19 @@ class Client::Impl : public std::enable_shared_from_this<Impl> {
     return 0;
   }
 
-  int send(const char* path, const char* interface, const char* method, const std::vector<std::string>& arguments,
+  int send(const char* path, const char* interface, const char* method, const Arguments& arguments,
            std::uint64_t& cookie) {
     int status = bus_ ? 0 : connect();
     sd_bus_message* created = nullptr;
     if (status >= 0)
       status = sd_bus_message_new_method_call(bus_.get(), &created, service_name, path, interface, method);
     const Message message(created, sd_bus_message_unref);
-    for (const auto& argument : arguments)
-      if (status >= 0) status = sd_bus_message_append(created, "s", argument.c_str());
+    for (const auto& argument : arguments) {
+      if (status < 0) break;
+      const auto* text = std::get_if<std::string>(&argument);
+      status = text != nullptr ? sd_bus_message_append(created, "s", text->c_str())
+                               : sd_bus_message_append(created, "i", std::get<std::int32_t>(argument));
+    }
     return status < 0 ? status : sd_bus_send(bus_.get(), created, &cookie);
   }
 
@@ -373,6 +380,12 @@ void Client::stop_unordered_at_shutdown(const std::string& unit, Callback<std::s
     if (!shutdown) return done(tl::unexpected(shutdown.error()));
     impl_->queue_job("StopUnit", unit, shutdown->has_job ? "ignore-dependencies" : "replace", done);
   });
+}
+
+void Client::kill(const std::string& unit, bool is_main_only) {
+  // This fails if the processes have already exited.
+  impl_->call(manager_path, manager_interface, "KillUnit", {unit, is_main_only ? "main" : "all", SIGKILL},
+              [](const Reply&) {});
 }
 
 void Client::reload(Callback<void> done) { impl_->reload(std::move(done)); }

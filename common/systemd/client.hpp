@@ -52,6 +52,8 @@ class Client {
   void stop(const std::string& unit, Callback<std::string> done);
   /// Does what stop() does. If the host is shutting down, the job also no longer waits for the jobs of other units.
   void stop_unordered_at_shutdown(const std::string& unit, Callback<std::string> done);
+  /// Sends SIGKILL to the main process of a service, or to all its processes.
+  void kill(const std::string& unit, bool is_main_only);
   /// Runs `systemctl daemon-reload`. All requests that arrive during one reload share the next one.
   void reload(Callback<void> done);
 

@@ -28,6 +28,7 @@ struct UnitState {
   bool has_processes = false;  ///< the service is inactive or failed, but its control group is not empty
   bool refuses_manual_start = false, refuses_manual_stop = false;
   bool remains_after_exit = false;
+  bool sends_sigkill = true;        ///< SendSIGKILL=
   bool has_own_conditions = false;  ///< it has ExecCondition=, or a condition other than the cluster's start guard
   bool meets_conditions = false;    ///< at the last start attempt
   std::uint64_t start_attempt = 0;  ///< the monotonic time of that attempt, or 0

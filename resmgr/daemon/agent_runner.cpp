@@ -124,6 +124,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
     for (auto& effect : out.effects) std::visit([this](auto& e) { perform(e); }, effect);
     for (auto& note : out.notes) say(std::move(note));
     if (out.ended && options.on_run_ended) options.on_run_ended(out.ended->operation, out.ended->started);
+    if (out.ended) units.on_run_ended(*out.ended);
     if (out.ended) services->step(std::move(*out.ended));
     if (const auto next = core.next_deadline(); next && std::exchange(alarm_time, next) != next) alarm.set(*next);
   }

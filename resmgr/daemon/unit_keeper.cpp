@@ -40,7 +40,12 @@ UnitKeeper::UnitKeeper(io::Loop& loop, const controller::Controller& controller,
       timer_(loop),
       worker_(loop.context(), io::Worker::AtEnd::leave) {
   table_->installed = unit_guard::installed_guards();
+  table_->kill_delay = [this](const unit_guard::ConfiguredUnit& unit) {
+    return unit_guard::kill_delay(controller_.document(), io::local_now(), unit, node_, table_->passing_checks);
+  };
 }
+
+UnitKeeper::~UnitKeeper() { table_->kill_delay = nullptr; }
 
 void UnitKeeper::observe(std::uint64_t change_number, bool has_quorum, const std::string& node) {
   const bool has_changed = std::exchange(change_number_, change_number) != change_number;

@@ -29,6 +29,9 @@ class UnitKeeper {
 
   /// Reads the installed guards.
   UnitKeeper(io::Loop& loop, const controller::Controller& controller, Hooks hooks);
+  ~UnitKeeper();
+  UnitKeeper(const UnitKeeper&) = delete;
+  UnitKeeper& operator=(const UnitKeeper&) = delete;
 
   /// Call this after each step of the controller, and before the operations of that step run.
   void observe(std::uint64_t change_number, bool has_quorum, const std::string& node);

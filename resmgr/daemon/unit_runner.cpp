@@ -20,6 +20,7 @@ namespace relevo::resmgr {
 namespace {
 
 constexpr Duration later_reload_delay = std::chrono::milliseconds(500);
+constexpr Duration longest_reload_delay = std::chrono::seconds(3);
 
 executor::UnitOperation::Task unit_task_of(const executor::Spawn& spawn) {
   using Task = executor::UnitOperation::Task;
@@ -77,8 +78,9 @@ void UnitRunner::run(const executor::Spawn& spawn, OnDone on_done) {
   const auto deadline = spawn.timeout.count() > 0 ? now + spawn.timeout : Instant::max();
   const auto main = model::full_unit_name(spawn.type);
   auto& run = runs_[token];
-  run = std::make_unique<Run>(Run{main, executor::ServiceOperation(unit_task_of(spawn), units_of(main), deadline),
-                                  std::move(on_done), now, io::Timer(loop_), io::Timer(loop_)});
+  run =
+      std::make_unique<Run>(Run{main, executor::ServiceOperation(unit_task_of(spawn), units_of(main, spawn), deadline),
+                                std::move(on_done), now, io::Timer(loop_), io::Timer(loop_)});
   if (!systemd::is_running()) {
     const int rc = spawn.task == "stop" ? model::ocf_ok : model::ocf_not_installed;
     run->end_timer.at(now, [this, token, rc] { finish(token, {rc, msg::resmgrd::systemd_not_running(), true}); });
@@ -96,6 +98,17 @@ void UnitRunner::cancel(executor::RunToken token) {
     run->second->end_timer.at(loop_.now(), [this, token] { finish(token, {model::ocf_error, {}}); });
 }
 
+void UnitRunner::on_run_ended(const executor::RunEnded& run) {
+  const auto& op = run.operation;
+  // A probe of a stopped check does not run it, and a canceled run has no result.
+  const bool has_checked = (op.task == "start" || op.interval.count() > 0) && run.rc != model::ocf_unknown;
+  if (op.provider != "relevo" || op.type != "healthcheck" || !has_checked) return;
+  if (run.rc == model::ocf_ok)
+    table_->passing_checks.insert(op.resource);
+  else
+    table_->passing_checks.erase(op.resource);
+}
+
 void UnitRunner::step_all(const Operation::Input& input) {
   // A step can end its run and start another one.
   std::vector<executor::RunToken> tokens;
@@ -104,10 +117,17 @@ void UnitRunner::step_all(const Operation::Input& input) {
   for (const auto token : tokens) step(token, input);
 }
 
-executor::ServiceUnits UnitRunner::units_of(const std::string& main) const {
+executor::ServiceUnits UnitRunner::units_of(const std::string& main, const executor::Spawn& spawn) const {
   executor::ServiceUnits units{{main}};
-  if (const auto found = table_->configured.find(main); found != table_->configured.end())
-    units = {found->second.members, {}, found->second.is_guarded, found->second.is_managed};
+  if (const auto found = table_->configured.find(main); found != table_->configured.end()) {
+    const auto& unit = found->second;
+    units = {unit.members, {}, unit.is_guarded, unit.is_managed};
+    units.starts_early = !unit.next_unit.empty();
+    if (spawn.task == "stop" && table_->kill_delay) units.kill_delay = table_->kill_delay(unit);
+  }
+  units.is_settling = spawn.is_settling;
+  if (const auto found = earlier_units_settle_at_.find(main); found != earlier_units_settle_at_.end())
+    units.earlier_units_settle_at = found->second;
   for (const auto& [target, guard] : table_->installed) {
     if (guard.main != main || guard.is_retired) continue;
     units.is_guarded = true;
@@ -138,6 +158,8 @@ void UnitRunner::perform(executor::RunToken token, executor::ServiceOperation::O
   // every monitor.
   for (const auto& request : out.requests)
     if (is_written || request.needs_reply) call(token, request);
+  for (const auto& unit : out.polls) poll(token, unit);
+  for (const auto& [unit, scope] : out.kills) client_.kill(unit, scope == executor::KillScope::main_process);
   if (out.checks_package_lock) check_package_lock(token);
   for (auto& note : out.notes) on_note_(std::move(note));
   if (out.verdict) return finish(token, *out.verdict);
@@ -145,6 +167,36 @@ void UnitRunner::perform(executor::RunToken token, executor::ServiceOperation::O
     run.wake_timer.at(*wake_at, [this, token] { step(token, Operation::Tick{}); });
   else
     run.wake_timer.cancel();
+}
+
+void UnitRunner::poll(executor::RunToken token, const std::string& unit) {
+  client_.query(unit, [this, token](const auto& state) {
+    if (const auto run = runs_.find(token); state && run != runs_.end())
+      perform(token, run->second->operation.on_poll(*state));
+  });
+}
+
+/// Each request postpones the reload, so the units of a service share one after the last of them.
+void UnitRunner::reload_later() {
+  if (!reload_limit_) reload_limit_ = loop_.now() + longest_reload_delay;
+  reload_timer_.at(std::min(loop_.now() + later_reload_delay, *reload_limit_), [this] {
+    reload_limit_.reset();
+    client_.reload([](const auto&) {});
+  });
+}
+
+/// The file is in /run, like the drop-ins that refer to it. After a failure, the next start or monitor tries again.
+void UnitRunner::start_ordering_target() {
+  if (has_ordering_target_) return;
+  const std::string name(executor::ordering_target);
+  if (!io::write_file_durably("/run/systemd/system/" + name, executor::ordering_target_text(), 0644)) return;
+  has_ordering_target_ = true;
+  client_.query(name, [this, name](const auto& state) {
+    has_ordering_target_ = state.has_value();
+    // A start job of the active target would wait for the jobs of the units, and delay a restart of this daemon.
+    if (state && !executor::is_up(*state))
+      client_.start(name, [this](const auto& job) { has_ordering_target_ = job.has_value(); });
+  });
 }
 
 void UnitRunner::check_package_lock(executor::RunToken token) {
@@ -193,9 +245,10 @@ void UnitRunner::call(executor::RunToken token, const executor::ServiceOperation
     case Operation::Call::stop_unordered_at_shutdown:
       return client_.stop_unordered_at_shutdown(unit, on_job);
     case Operation::Call::reload_later:
-      return reload_timer_.after(later_reload_delay, [this] { client_.reload([](const auto&) {}); });
+      return reload_later();
     case Operation::Call::reload:
       reload_timer_.cancel();
+      reload_limit_.reset();
       return client_.reload(
           [reply](const auto& done) { reply(done ? Input(Operation::Reloaded{}) : Input(done.error())); });
   }
@@ -208,6 +261,7 @@ bool UnitRunner::set_drop_in(const std::string& unit, const std::string& content
     unit_guard::remove_with_directory(path);
     return true;
   }
+  start_ordering_target();
   if (const auto current = io::read_file(path); current && *current == content) return true;
   auto written = io::make_directories(directory);
   if (written) written = io::write_file_durably(path, content, 0644);
@@ -219,7 +273,11 @@ bool UnitRunner::set_drop_in(const std::string& unit, const std::string& content
 void UnitRunner::finish(executor::RunToken token, const Operation::Verdict& verdict, bool timed_out) {
   const auto run = std::move(runs_.extract(token).mapped());
   record_upgrade(*run);
+  if (const auto unit = table_->configured.find(run->main); verdict.settles_at && unit != table_->configured.end())
+    earlier_units_settle_at_[unit->second.next_unit] = *verdict.settles_at;
   executor::ChildDone done;
+  done.settles_at = verdict.settles_at;
+  done.fails_start = verdict.fails_start;
   done.token = token;
   done.is_unit_result = true;
   if (!verdict.is_unit_missing) done.unit = run->operation.unit();

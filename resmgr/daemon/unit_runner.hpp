@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "common/io/worker.hpp"
@@ -34,6 +35,8 @@ class UnitRunner {
   void run(const executor::Spawn& spawn, OnDone on_done);
   /// Ends an operation early, if it is one of this runner's. A job that systemd has accepted continues.
   void cancel(executor::RunToken token);
+  /// Call this for the runs of all resources. It records the results of the health checks.
+  void on_run_ended(const executor::RunEnded& run);
 
  private:
   struct Run;
@@ -41,9 +44,12 @@ class UnitRunner {
 
   void step(executor::RunToken token, const Operation::Input& input);
   void step_all(const Operation::Input& input);
-  [[nodiscard]] executor::ServiceUnits units_of(const std::string& main) const;
+  [[nodiscard]] executor::ServiceUnits units_of(const std::string& main, const executor::Spawn& spawn) const;
   void perform(executor::RunToken token, executor::ServiceOperation::Output out);
   void call(executor::RunToken token, const executor::ServiceOperation::Request& request);
+  void poll(executor::RunToken token, const std::string& unit);
+  void reload_later();
+  void start_ordering_target();
   void check_package_lock(executor::RunToken token);
   void record_upgrade(const Run& run);
   /// Returns false if the file could not be changed.
@@ -55,6 +61,9 @@ class UnitRunner {
   std::function<void(Note)> on_note_;
   systemd::Client client_;
   io::Timer reload_timer_;
+  std::optional<Instant> reload_limit_;  ///< the latest time for a postponed reload
+  bool has_ordering_target_ = false;
+  std::map<std::string, Instant> earlier_units_settle_at_;  ///< by the main unit that starts next
   std::map<executor::RunToken, std::unique_ptr<Run>> runs_;
   UserMessage last_drop_in_error_;
   io::Worker lock_reader_;

@@ -275,6 +275,7 @@ void Core::start(Resource& resource, Job job, Turn& turn) {
   Spawn spawn{token, op.klass, op.provider, op.type, op.task, agent_environment(op, options_), op.timeout};
   spawn.resource = op.resource;
   spawn.recurring = op.interval.count() > 0;
+  spawn.is_settling = spawn.recurring && resource.early_start.has_value();
   if (is_service(op)) {
     auto command = command_of(op);
     spawn.program = std::move(command.program);

@@ -65,6 +65,8 @@ struct ChildDone {
   UserMessage exit_reason{};    ///< a reason that the executor determined itself; `err` is then not searched for one
   std::string unit{};           ///< the primary name of the systemd unit, if the run has found one
   std::string agent_version{};  ///< changes when the file of an OCF agent is replaced; empty for other programs
+  std::optional<Instant> settles_at{};  ///< this and the next member come from UnitOperation::Verdict
+  bool fails_start = false;
 };
 /// A state seen from outside, to be reported as if a monitor had found it.
 struct Observe {
@@ -110,6 +112,7 @@ struct Spawn {
   std::string input{};                   ///< for its standard input
   std::size_t output_limit = 0;          ///< bytes to keep of each output stream; 0: the default
   bool is_batched = false;               ///< needs no process; see batched.cpp
+  bool is_settling = false;              ///< a monitor of a unit whose start is not confirmed; see early_starts.cpp
 };
 struct Kill {
   RunToken token;
@@ -253,11 +256,17 @@ class Core {
     std::string resource;
     auto operator<=>(const Ready&) const = default;
   };
+  /// A start that was reported before its settle time had passed.
+  struct EarlyStart {
+    Operation operation;
+    Instant settles_at;
+  };
   struct Resource {
     std::deque<Job> queue;
     std::optional<Run> run;
     std::map<Key, Recurring> recurring;
     std::optional<Operation> active;
+    std::optional<EarlyStart> early_start;
     MonitorTrigger trigger;
     Instant deadline = Instant::max();  ///< its key in `deadlines_`
     std::optional<Ready> ready;         ///< its key in `ready_`
@@ -352,6 +361,9 @@ class Core {
   static OperationResult result_of(const Run& run, const ChildDone& done, Outcome outcome);
   void finish(Resource& resource, const Run& run, OperationResult result, Turn& turn);
   void finish_recurring(Resource& resource, const Key& key, OperationResult result, Turn& turn);
+  /// Records an early start after finish(), and confirms it or reports its failure after a monitor.
+  void judge_early_start(Resource& resource, const Run& run, const ChildDone& done, const UserMessage& reason,
+                         Turn& turn);
   void learn(Resource& resource, const OperationResult& result);
   void answer(const Job& job, int rc, model::OpStatus status, UserMessage reason, Turn& turn);
   /// Such a task is queued or running.

@@ -61,7 +61,8 @@ void Core::on(const ChildDone& child, Turn& turn) {
   if (run.aborted) outcome = {model::ocf_error, model::OpStatus::error, msg::executor::migration_target_fenced()};
   if (run.killed) outcome = {model::ocf_unknown, model::OpStatus::cancelled, msg::executor::killed_for_urgent_stop()};
   if (!is_fence_device(op)) turn.out.ended = RunEnded{op, outcome.rc, run.started, in.unit};
-  finish(resource, run, result_of(run, in, std::move(outcome)), turn);
+  finish(resource, run, result_of(run, in, outcome), turn);
+  judge_early_start(resource, run, in, outcome.reason, turn);
 }
 
 void Core::finish(Resource& resource, const Run& run, OperationResult result, Turn& turn) {

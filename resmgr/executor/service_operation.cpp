@@ -8,7 +8,6 @@
 
 #include "common/message/codes/executor.hpp"
 #include "common/message/codes/unit_guard.hpp"
-#include "resmgr/executor/unit_states.hpp"
 #include "resmgr/model/service_units.hpp"
 #include "resmgr/unit_guard/guard.hpp"
 
@@ -17,6 +16,7 @@ namespace {
 
 /// Something that bypasses the guard can start a member again while the others stop.
 constexpr int max_stop_rounds = 5;
+constexpr Duration kill_poll_interval = std::chrono::milliseconds(200);
 
 bool is_socket(const std::string& unit) { return unit.ends_with(".socket"); }
 
@@ -53,8 +53,35 @@ ServiceOperation::Output ServiceOperation::step(UnitOperation::Input input, Inst
   if (!std::exchange(has_begun_, true) && task_ == Task::stop && units_.is_guarded) {
     out.ends_override = true;
     out.drop_ins.emplace_back(main(), "");
+    if (units_.kill_delay) next_poll_ = now + *units_.kill_delay;
+  }
+  if (next_poll_ && now >= *next_poll_) {
+    // The member that is being stopped can wait for another one, so all of them are examined.
+    next_poll_ = now + kill_poll_interval;
+    out.polls = all_units();
+    const bool is_stage_due = !current_ || current_->next_deadline().value_or(Instant::max()) <= now;
+    if (std::holds_alternative<UnitOperation::Tick>(input) && !is_stage_due) return out;
+  }
+  if (settling_) {
+    const auto* changed = std::get_if<UnitOperation::UnitChanged>(&input);
+    for (const auto& [unit, run] : settling_->runs)
+      settling_->has_changed |= changed != nullptr && changed->unit == members_[unit].state.id;
+    if (stages_.empty()) {
+      continue_settling(now, out);
+      input = UnitOperation::Tick{};
+    }
   }
   advance(std::move(input), now, out);
+  return out;
+}
+
+ServiceOperation::Output ServiceOperation::on_poll(const systemd::UnitState& state) {
+  Output out;
+  const auto scope = kill_scope(state);
+  // A second reply can be older than the first signal. Another signal could then hit ExecStopPost=.
+  if (!units_.kill_delay || scope == KillScope::none || !killed_.emplace(state.id, state.sub_state).second) return out;
+  out.kills.emplace_back(state.id, scope);
+  out.notes.push_back({Level::warning, msg::executor::unit_killed_after_check(state.id, *units_.kill_delay / 1s)});
   return out;
 }
 
@@ -62,7 +89,7 @@ void ServiceOperation::advance(UnitOperation::Input input, Instant now, Output& 
   while (!stages_.empty() && !out.verdict) {
     if (auto* state = std::get_if<systemd::UnitState>(&input)) record(*state);
     const auto stage = stages_.front();
-    if (!current_) current_.emplace(stage.task, stage.unit, deadline_);
+    if (!current_) current_.emplace(stage.task, stage.unit, deadline_, units_.is_guarded);
     auto part = current_->step(std::exchange(input, UnitOperation::Tick{}), now);
     // report() withdraws the permission, unless a package upgrade still needs it.
     if (task_ == Task::probe && units_.is_guarded && stage.unit == main() && part.drop_in == "") part.drop_in.reset();
@@ -73,7 +100,7 @@ void ServiceOperation::advance(UnitOperation::Input input, Instant now, Output& 
     if (part.call != UnitOperation::Call::none) out.requests.push_back({part.call, current_->unit(), !part.verdict});
     std::ranges::move(part.notes, std::back_inserter(out.notes));
     if (!part.verdict) return;
-    end_stage(std::move(*part.verdict), out);
+    end_stage(std::move(*part.verdict), now, out);
   }
 }
 
@@ -96,7 +123,7 @@ void ServiceOperation::record(systemd::UnitState& state) {
   }
 }
 
-void ServiceOperation::end_stage(Verdict verdict, Output& out) {
+void ServiceOperation::end_stage(Verdict verdict, Instant now, Output& out) {
   const auto stage = stages_.front();
   stages_.pop_front();
   current_.reset();
@@ -112,7 +139,7 @@ void ServiceOperation::end_stage(Verdict verdict, Output& out) {
   }
   while (!stages_.empty() && is_unnecessary(stages_.front())) stages_.pop_front();
   if (!stages_.empty()) return;
-  if (task_ == Task::start) return continue_start(out);
+  if (task_ == Task::start) return settling_ ? continue_settling(now, out) : continue_start(now, out);
   return task_ == Task::stop ? continue_stop(out) : end_monitor(out);
 }
 
@@ -132,20 +159,62 @@ bool ServiceOperation::is_excused(const std::string& unit) {
   return model::is_trigger_unit(unit) || is_skipped || (state.type == "oneshot" && !state.remains_after_exit);
 }
 
-void ServiceOperation::continue_start(Output& out) {
+void ServiceOperation::continue_start(Instant now, Output& out) {
   const auto& own = members_[main()];
-  if (rounds_++ > 0 || own.verdict.is_unit_missing) {
+  if (own.verdict.is_unit_missing) {
     out.verdict = own.verdict;
     return;
   }
+  if (rounds_++ > 0) return begin_settling(now, out);
   for (const auto& unit : in_start_order(units_.members)) {
     auto& member = members_[unit];
     member.previous_attempt = member.state.start_attempt;
+    if (is_up(member.state)) member.previous_run = member.state.invocation_id;
     // The main unit's drop-in permits the start of the sockets. The others apply when the main unit pulls them in.
-    out.drop_ins.emplace_back(unit, drop_in_text(member.state, false));
+    out.drop_ins.emplace_back(unit, drop_in_text(member.state, true));
     if (is_socket(unit) && !is_up(member.state) && !is_down(own.state)) continue;
     if (unit != main() && !model::is_trigger_unit(unit)) stages_.push_back({Task::inspect, unit});
     stages_.push_back({Task::start, unit});
+  }
+}
+
+void ServiceOperation::begin_settling(Instant now, Output& out) {
+  Settling settling{.until = units_.earlier_units_settle_at, .runs = {}, .checked_at = now};
+  for (const auto& unit : units_.members) {
+    const auto& member = members_[unit];
+    // For Type=simple, the job is done as soon as the process exists. Other types can also exit a moment later.
+    if (unit.ends_with(".service") && is_up(member.state) && member.state.sub_state != "exited" &&
+        member.previous_run != member.state.invocation_id)
+      settling.runs[unit] = member.state.invocation_id;
+  }
+  if (!settling.runs.empty()) settling.until = now + UnitOperation::settle_time;
+  if (units_.starts_early) {
+    out.verdict = Verdict{};
+    if (settling.until > now) out.verdict->settles_at = settling.until;
+    return;
+  }
+  settling.until = std::min(settling.until, now + (deadline_ - now) / 2);
+  // A member may have exited while the later ones started.
+  settling.has_changed = settling.runs.size() > 1;
+  settling_ = std::move(settling);
+  continue_settling(now, out);
+}
+
+void ServiceOperation::continue_settling(Instant now, Output& out) {
+  auto& settling = *settling_;
+  for (const auto& [unit, run] : settling.runs) {
+    const auto& state = members_[unit].state;
+    // A new invocation ID means that the service has exited and been started again since the last query.
+    if (is_up(state) ? state.invocation_id == run : is_excused(unit)) continue;
+    out.verdict = Verdict{model::ocf_error, early_exit_reason(state)};
+    return;
+  }
+  // Only queries that began after the settle time prove that the members have outlasted it.
+  if (settling.checked_at >= settling.until || (settling.runs.empty() && now >= settling.until)) {
+    out.verdict = Verdict{};
+  } else if (std::exchange(settling.has_changed, false) || now >= settling.until) {
+    settling.checked_at = now;
+    for (const auto& [unit, run] : settling.runs) stages_.push_back({Task::inspect, unit});
   }
 }
 
@@ -187,6 +256,12 @@ void ServiceOperation::end_monitor(Output& out) {
   for (const auto& unit : units_.members) {
     const auto& member = members_[unit];
     if (is_up(member.state) || is_excused(unit)) continue;
+    if (auto verdict = combined_verdict(); units_.is_settling && units_.is_managed && verdict.rc != model::ocf_ok) {
+      // A start fails even while a package manager is running.
+      if (!member.state.id.empty()) verdict.reason = early_exit_reason(member.state);
+      verdict.fails_start = !member.state.id.empty();
+      return report(std::move(verdict), out);
+    }
     is_interrupted = true;
     has_crashed |= has_bad_result(member.state) || member.state.load_state != "loaded";
   }
@@ -241,7 +316,9 @@ void ServiceOperation::report(Verdict verdict, Output& out) {
 }
 
 std::optional<Instant> ServiceOperation::next_deadline() const {
-  return current_ ? current_->next_deadline() : std::nullopt;
+  if (settling_ && stages_.empty()) return settling_->until;
+  const auto stage = current_ ? current_->next_deadline() : std::nullopt;
+  return next_poll_ ? std::min(*next_poll_, stage.value_or(Instant::max())) : stage;
 }
 
 const std::string& ServiceOperation::unit() const {

@@ -61,7 +61,7 @@ bool is_early_unit(const UnitState& unit) {
 }
 
 bool needs_reload_for_drop_in(const UnitState& unit) {
-  return !has_drop_in(unit) || (can_be_ordered(unit) && !list_contains(unit.before, manager_unit));
+  return !has_drop_in(unit) || (can_be_ordered(unit) && !list_contains(unit.before, ordering_target));
 }
 
 UserMessage failure_cause(const UnitState& unit) {
@@ -78,19 +78,31 @@ UserMessage with_journal_hint(const UserMessage& reason, const UnitState& unit) 
 
 }  // namespace
 
+std::string ordering_target_text() {
+  return fmt::format(
+      "# Relevo created this file. At shutdown, the units before this target stop after the resource manager.\n"
+      "[Unit]\nDescription=Units that Relevo manages\nBefore={}\nIgnoreOnIsolate=yes\nRefuseManualStop=yes\n",
+      manager_unit);
+}
+
+UserMessage early_exit_reason(const UnitState& unit) {
+  const auto cause = has_bad_result(unit) ? failure_cause(unit) : msg::executor::unit_exited_cleanly();
+  return with_journal_hint(msg::executor::unit_stopped_after_start(unit.id, cause), unit);
+}
+
 std::string drop_in_text(const UnitState& unit, bool is_ordered) {
   std::string text =
       "# Relevo created this file because the cluster manages the unit. It removes the file when it stops "
       "the unit.\n";
   // systemd stops units in reverse order. At shutdown it therefore leaves this unit to the resource manager.
-  if (is_ordered && can_be_ordered(unit)) text += fmt::format("[Unit]\nBefore={}\n", manager_unit);
+  if (is_ordered && can_be_ordered(unit)) text += fmt::format("[Unit]\nBefore={}\n", ordering_target);
   // The cluster handles recovery. A restart by systemd would hide a failure, or run a second instance after a failover.
   if (unit.id.ends_with(".service")) text += "[Service]\nRestart=no\nRestartForceExitStatus=\n";
   return text;
 }
 
-UnitOperation::UnitOperation(Task task, std::string unit, Instant deadline)
-    : task_(task), unit_(std::move(unit)), deadline_(deadline) {}
+UnitOperation::UnitOperation(Task task, std::string unit, Instant deadline, bool is_member)
+    : task_(task), unit_(std::move(unit)), deadline_(deadline), is_member_(is_member) {}
 
 UnitOperation::Output UnitOperation::step(const Input& input, Instant now) {
   Output out;
@@ -208,10 +220,11 @@ void UnitOperation::monitor(const UnitState& state, Output& out) const {
     if (has_drop_in(state)) out.call = Call::reload;
   } else {
     out.verdict = Verdict{};
-    // The cluster takes over a unit that it finds running. See check_start() for why it must have no job.
+    // The cluster takes over a unit that it finds running. Its job could be a stop, which the ordering would block.
     if (!is_up(state) || state.has_job) return;
     out.drop_in = drop_in_text(state, true);
-    if (needs_reload_for_drop_in(state)) out.call = Call::reload;
+    if (needs_reload_for_drop_in(state))
+      out.call = is_member_ && !restarts_itself(state) ? Call::reload_later : Call::reload;
   }
 }
 
@@ -219,13 +232,13 @@ void UnitOperation::begin_start(const UnitState& state, Output& out) {
   if (phase_ == Phase::inspecting) {
     phase_ = Phase::preparing;
     was_running_ = is_up(state);
-    out.drop_in = drop_in_text(state, false);
+    out.drop_in = drop_in_text(state, true);
     // systemd unloads an inactive unit that nothing refers to. The next query then reads the drop-in without a reload.
     // A failed unit stays loaded until its state is cleared.
     out.call = state.active_state == "failed" ? Call::reset_and_query : Call::query;
   } else if (!has_reloaded_ &&
              (restarts_itself(state) || (has_drop_in(state) && list_contains(state.before, manager_unit)))) {
-    // systemd still has the old settings: the unit's own Restart=, or the ordering from an earlier start.
+    // systemd still has the old settings: the unit's own Restart=, or the direct ordering of release 0.4.0.
     has_reloaded_ = true;
     out.call = Call::reload;
   } else {
@@ -239,6 +252,12 @@ void UnitOperation::check_start(const UnitState& state, Instant now, Output& out
     if (job_.empty()) return request_job(state, out);
     const bool has_job_failed = !job_result_.empty() && job_result_ != "done" && job_result_ != "canceled";
     if (!has_job_failed && !awaits_restart(state) && (state.has_job || state.active_state == "activating")) {
+      if (job_result_ == "canceled" && list_contains(state.before, ordering_target) && !is_released_) {
+        // A shutdown has replaced the job by a stop. That waits for the resource manager, which waits for this start.
+        is_released_ = true;
+        out.drop_in = drop_in_text(state, false);
+        out.call = Call::reload;
+      }
       wake_at_ = now + job_poll_interval;
       return;
     }
@@ -252,9 +271,12 @@ void UnitOperation::check_start(const UnitState& state, Instant now, Output& out
     // For Type=simple, the job is done as soon as the process exists. Other types can also exit a moment later.
     const bool has_new_process = !was_running_ && unit_.ends_with(".service") && state.sub_state != "exited";
     settled_at_ = has_new_process ? now + std::min(settle_time, (deadline_ - now) / 2) : now;
-    // The ordering comes only now. While the unit has a job, it would make a restart of the resource manager wait for
-    // that job, and it would make that job wait for a stop of the resource manager.
     out.drop_in = drop_in_text(state, true);
+    if (is_member_) {
+      out.verdict = Verdict{};
+      if (needs_reload_for_drop_in(state)) out.call = Call::reload_later;
+      return;
+    }
   }
   // A new invocation ID means that the service has exited and been started again since the last query.
   if (!is_up(state) || state.invocation_id != invocation_id_) {
@@ -270,6 +292,7 @@ void UnitOperation::check_start(const UnitState& state, Instant now, Output& out
 }
 
 UnitOperation::Verdict UnitOperation::failed_start(const UnitState& state) const {
+  if (phase_ == Phase::settling) return {model::ocf_error, early_exit_reason(state)};
   UserMessage why;
   if (has_bad_result(state))
     why = failure_cause(state);
@@ -277,15 +300,11 @@ UnitOperation::Verdict UnitOperation::failed_start(const UnitState& state) const
     why = msg::executor::unit_dependency_failed();
   else if (!job_result_.empty() && job_result_ != "done")
     why = msg::executor::unit_job_result(job_result_);
-  else if (phase_ == Phase::settling)
-    why = msg::executor::unit_exited_cleanly();
   else if (state.type == "oneshot")
     why = msg::executor::unit_skipped_or_oneshot();
   else
     why = msg::executor::unit_skipped_or_exited();
-  const auto reason = phase_ == Phase::settling ? msg::executor::unit_stopped_after_start(unit_, why)
-                                                : msg::executor::unit_start_failed(unit_, why);
-  return {model::ocf_error, with_journal_hint(reason, state)};
+  return {model::ocf_error, with_journal_hint(msg::executor::unit_start_failed(unit_, why), state)};
 }
 
 void UnitOperation::check_stop(const UnitState& state, Instant now, Output& out) {
@@ -303,11 +322,11 @@ void UnitOperation::check_stop(const UnitState& state, Instant now, Output& out)
   } else if (is_down(state)) {
     out.verdict = Verdict{};
     // A reload blocks systemd. After a crash, it would delay the start that usually follows.
-    if (needs_reload) out.call = state.active_state == "failed" ? Call::reload_later : Call::reload;
+    if (needs_reload) out.call = is_member_ || state.active_state == "failed" ? Call::reload_later : Call::reload;
   } else if (job_.empty()) {
     request_job(state, out);
-  } else if (state.has_job && job_result_.empty() && needs_reload) {
-    // While the resource manager itself is stopping, the ordering makes this job wait for it. The reload removes that.
+  } else if (state.has_job && job_result_.empty() && needs_reload && state.active_state != "deactivating") {
+    // At shutdown, the ordering makes this job wait for the resource manager. The reload removes that.
     has_reloaded_ = true;
     out.call = Call::reload;
   } else if (state.has_job && job_result_.empty() && is_up(state) && now >= ordered_until_ &&

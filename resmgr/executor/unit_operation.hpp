@@ -16,9 +16,21 @@
 
 namespace relevo::executor {
 
+/// Each managed unit is ordered before this target, and the target before the resource manager.
+///
+/// At shutdown, systemd therefore leaves the units to the resource manager. A direct ordering would also make a restart
+/// of that daemon wait for the job of any unit, and the node would be fenced. The target stays active until the
+/// shutdown, so it has no job that a restart could wait for.
+inline constexpr std::string_view ordering_target = "relevo-units.target";
+/// Returns the unit file of that target.
+[[nodiscard]] std::string ordering_target_text();
+
 /// Returns the text of the unit's runtime drop-in. With `is_ordered`, systemd leaves the stop at shutdown to the
 /// cluster.
 [[nodiscard]] std::string drop_in_text(const systemd::UnitState& unit, bool is_ordered);
+
+/// Returns the exit reason for a service that has not stayed active for the settle time.
+[[nodiscard]] UserMessage early_exit_reason(const systemd::UnitState& unit);
 
 /// One operation on one unit. The caller passes each input to step() until an output contains a verdict.
 class UnitOperation {
@@ -67,6 +79,9 @@ class UnitOperation {
     int rc = model::ocf_ok;  ///< an OCF exit code
     UserMessage reason;
     bool is_unit_missing = false;  ///< systemd has no such unit, so a `service:` resource may be an init script
+    /// A start that has not waited for the settle time: the monitors judge the start until then.
+    std::optional<Instant> settles_at{};
+    bool fails_start = false;  ///< a monitor has found that such a start has failed
   };
   /// The shell performs the members from top to bottom.
   struct Output {
@@ -77,7 +92,10 @@ class UnitOperation {
   };
 
   /// `unit` is a full unit name or alias. The shell ends the operation at `deadline`.
-  UnitOperation(Task task, std::string unit, Instant deadline);
+  ///
+  /// With `is_member`, the unit is a member of a guarded service. Its start then ends with the job, because the caller
+  /// watches the settle time of all members. A reload that can wait is postponed, because it would block the next unit.
+  UnitOperation(Task task, std::string unit, Instant deadline, bool is_member = false);
 
   /// Processes one input and returns what the shell has to do.
   [[nodiscard]] Output step(const Input& input, Instant now);
@@ -110,11 +128,13 @@ class UnitOperation {
   Task task_;
   std::string unit_;
   Instant deadline_;
+  bool is_member_;
   Phase phase_ = Phase::inspecting;
   Call in_flight_ = Call::none;
   std::optional<Instant> wake_at_;
   bool is_query_due_ = false;      ///< a signal arrived during a call
   bool has_reloaded_ = false;      ///< in this phase
+  bool is_released_ = false;       ///< start: the ordering was removed for a job that has replaced the start job
   bool was_running_ = false;       ///< before the start
   bool awaits_processes_ = false;  ///< stop: only processes of the stopped unit remain
   std::string job_;                ///< empty until systemd has confirmed the request

@@ -1,6 +1,7 @@
 // Classifies the state of a systemd unit. Source: org.freedesktop.systemd1(5).
 #pragma once
 
+#include <cstdint>
 #include <string>
 
 #include "common/systemd/types.hpp"
@@ -32,6 +33,21 @@ inline bool has_bad_result(const systemd::UnitState& unit) { return !unit.result
 /// gives up on them. The other two kill modes leave processes on purpose, such as the sessions of an SSH server.
 inline bool has_remaining_processes(const systemd::UnitState& unit) {
   return unit.has_processes && unit.kill_mode != "process" && unit.kill_mode != "none";
+}
+
+/// The processes of a unit that get SIGKILL.
+enum class KillScope : std::uint8_t { none, main_process, all };
+
+/// Returns which processes may be killed to shorten a stop. systemd would kill the same ones at its own timeout.
+inline KillScope kill_scope(const systemd::UnitState& unit) {
+  // ExecStopPost= is never interrupted, because it can be the command that removes a container.
+  const bool is_stopping =
+      unit.sub_state == "stop" || unit.sub_state == "stop-sigterm" || unit.sub_state == "final-sigterm";
+  // The service of such a unit runs outside its control group, so only its stop command can end it.
+  const bool is_wrapper = unit.type == "oneshot" || unit.remains_after_exit;
+  if (!unit.id.ends_with(".service") || !is_stopping || is_wrapper || !unit.sends_sigkill || unit.kill_mode == "none")
+    return KillScope::none;
+  return unit.kill_mode == "process" ? KillScope::main_process : KillScope::all;
 }
 
 }  // namespace relevo::executor

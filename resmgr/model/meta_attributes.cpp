@@ -56,6 +56,9 @@ const std::vector<ClusterOption>& meta_attributes() {
       {"relevo-drain", duration, "0", "",
        "How long a planned stop or demotion waits after the resource's endpoint has begun to fail, so that "
        "load balancers can react. The wait is at most half of cluster-delay."},
+      {"relevo-kill-after", duration, "0", "",
+       "How long the unit of a service may take to stop after a failed health check, before it is killed. The value 0 "
+       "disables this. A service with a file system or local data is never killed."},
       {"relevo-local-files", text, "", "",
        "The configuration files and data that may differ between the nodes, as patterns separated by commas."},
       {"relevo-parallel-addresses", boolean, "false", "",

@@ -27,6 +27,7 @@ const AttributeRow* find_attribute_row(AttributeKind kind, std::string_view name
       {meta, "relevo-choice", own_object},
       {meta, "relevo-derived-timeouts", own_object},
       {meta, "relevo-drain", own_object},
+      {meta, "relevo-kill-after", own_object},
       {meta, "relevo-local-files", own_object},
       {meta, "relevo-moving", own_object},
       {meta, "relevo-parallel-addresses", own_object},

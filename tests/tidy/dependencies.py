@@ -112,7 +112,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
                         "common/systemd/types.hpp", "resmgr/unit_guard"],
     "resmgr/unit_guard": [*PURE_COMMON, "resmgr/model"],
     "resmgr/unit_guard/host": [*COMMON, "resmgr/unit_guard"],
-    "resmgr/unit_guard/watch": [*SCHEDULER, "resmgr/unit_guard"],
+    "resmgr/unit_guard/watch": [*SCHEDULER, "resmgr/takeover", "resmgr/unit_guard"],
     "resmgr/fencer": [*SCHEDULER, OPERATION],
     "resmgr/manifest/state": SCHEDULER,
     "resmgr/temporary": [*MODEL, "resmgr/cib/acl", "resmgr/cib/attributes"],

@@ -60,6 +60,7 @@ UserMessage description_of(std::string_view meta_attribute) {
       {"promoted-node-max", msg::api::meta_promoted_node_max},
       {"relevo-check-command", msg::doctor::meta_check_command},
       {"relevo-drain", msg::http_api::change_meta_relevo_drain},
+      {"relevo-kill-after", msg::readiness::meta_kill_after},
       {"relevo-local-files", msg::readiness::meta_local_files},
       {"relevo-parallel-addresses", msg::via::meta_parallel_addresses},
       {"relevo-start-alone", msg::api::meta_relevo_start_alone},

@@ -6,10 +6,12 @@
 #include "common/base/text.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/model/agent_class.hpp"
+#include "resmgr/model/kill_after.hpp"
 #include "resmgr/model/service_attribute.hpp"
 #include "resmgr/model/service_units.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 #include "resmgr/scheduler/input/evaluated.hpp"
+#include "resmgr/takeover/local_data.hpp"
 
 namespace relevo::unit_guard {
 namespace {
@@ -28,6 +30,50 @@ bool is_check_of(const pugi::xml_node& check, const pugi::xml_node& unit) {
           (!group_service.empty() && group_service == cib::ResourceView(unit).own_meta(model::service_attribute)));
 }
 
+/// Returns whether a monitor begins as soon as the resource has started.
+bool has_prompt_monitor(const pugi::xml_node& primitive) {
+  return std::ranges::any_of(primitive.child("operations").children("op"), [](const pugi::xml_node& op) {
+    const auto time = [&](const char* name) { return parse_duration(xml::attribute_or(op, name)).value_or(0s); };
+    return xml::attribute_or(op, "name") == "monitor" && time("interval") > 0s && time("start-delay") == 0s &&
+           !op.attribute("interval-origin") && !op.first_child() && xml::attribute_or(op, "role") != "Stopped" &&
+           parse_bool(xml::attribute_or(op, "enabled")).value_or(true);
+  });
+}
+
+/// Returns the value of ConfiguredUnit::next_unit.
+std::string next_unit_of(const pugi::xml_node& primitive) {
+  const auto service = cib::ResourceView(primitive).own_meta(model::service_attribute);
+  // Only a monitor can report a failure after the start has been reported.
+  if (service.empty() || std::string_view(primitive.parent().name()) != "group" || !has_prompt_monitor(primitive))
+    return {};
+  for (auto next = primitive.next_sibling("primitive"); next; next = next.next_sibling("primitive"))
+    if (const cib::ResourceView view(next);
+        view.agent_class() == "systemd" && view.own_meta(model::service_attribute) == service)
+      return model::unit_members(view.type(), "").front();
+  return {};
+}
+
+/// Returns the value of ConfiguredUnit::kill_after.
+std::optional<Duration> kill_after_of(const pugi::xml_node& primitive, LocalTime now) {
+  const auto time = parse_duration(scheduler::EvaluatedResource(primitive, now).meta(model::kill_after_attribute));
+  // The administrator can add a file system to the group without `relevo service update`.
+  const bool has_file_system = std::string_view(primitive.parent().name()) == "group" &&
+                               primitive.parent().find_child_by_attribute("primitive", "type", "Filesystem");
+  if (!time || *time <= 0s || has_file_system) return std::nullopt;
+  return *time;
+}
+
+/// Returns whether the nodes have found local data of the resource's service, or the administrator has declared some.
+bool has_local_data(const scheduler::ClusterState& cluster, const std::string& resource) {
+  const auto units = takeover::data_units(cluster);
+  const auto own = std::ranges::find(units, resource, &takeover::DataUnit::resource);
+  if (own == units.end()) return false;
+  // The nodes do not publish the data that a pattern covers.
+  const auto declares_data = [&](const auto& unit) { return unit.service == own->service && !unit.patterns.empty(); };
+  return std::ranges::any_of(units, declares_data) ||
+         std::ranges::count(takeover::local_data(cluster), own->service, &takeover::LocalData::service) != 0;
+}
+
 void add_primitive(const pugi::xml_node& primitive, const Primitives& checks, LocalTime now, ConfiguredUnits& units) {
   const cib::ResourceView view(primitive);
   if (!model::agent_class(view.agent_class()).uses_systemd) return;
@@ -42,6 +88,9 @@ void add_primitive(const pugi::xml_node& primitive, const Primitives& checks, Lo
   if (!unit.is_guarded) members.resize(1);
   unit.members = std::move(members);
   unit.is_managed = parse_bool(scheduler::EvaluatedResource(primitive, now).meta("is-managed")).value_or(true);
+  if (!unit.is_guarded) return;
+  unit.next_unit = next_unit_of(primitive);
+  unit.kill_after = kill_after_of(primitive, now);
 }
 
 void add_resources(const pugi::xml_node& parent, Primitives& primitives) {
@@ -80,6 +129,19 @@ Requirements requirements_of(const ConfiguredUnits& units) {
     else
       required.plain_units.insert(name);
   return required;
+}
+
+std::optional<Duration> kill_delay(const cib::Document& document, LocalTime now, const ConfiguredUnit& unit,
+                                   const std::string& node, const std::set<std::string>& passing_checks) {
+  auto checks = unit.health_checks;
+  std::erase_if(checks, [&](const auto& id) { return passing_checks.contains(id); });
+  if (!unit.kill_after || checks.empty()) return std::nullopt;
+  const auto cluster = scheduler::read_cluster_state(document, now.at, now.utc_offset);
+  const bool has_failed = std::ranges::any_of(cluster.fail_counts, [&](const scheduler::FailCount& failures) {
+    return !failures.expired && failures.count > model::Score(0) && cluster.nodes[failures.node].name == node &&
+           std::ranges::count(checks, cluster.resources[failures.resource].id) != 0;
+  });
+  return has_failed && !has_local_data(cluster, unit.resources.front()) ? unit.kill_after : std::nullopt;
 }
 
 bool needs_probe(const cib::Document& document, LocalTime now, const std::string& resource, const std::string& node,

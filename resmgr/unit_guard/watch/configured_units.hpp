@@ -2,10 +2,13 @@
 #pragma once
 
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "common/base/local_time.hpp"
+#include "common/base/time.hpp"
 #include "resmgr/cib/document.hpp"
 #include "resmgr/unit_guard/guard.hpp"
 
@@ -18,6 +21,9 @@ struct ConfiguredUnit {
   std::vector<std::string> health_checks;  ///< the IDs of the health checks in its service or its group
   bool is_guarded = false;
   bool is_managed = true;
+  /// The unit of the same service that starts after this one, if it need not wait for the settle time of this one.
+  std::string next_unit;
+  std::optional<Duration> kill_after;  ///< from relevo-kill-after, unless the service has a file system
 };
 /// The units by their full name.
 using ConfiguredUnits = std::map<std::string, ConfiguredUnit>;
@@ -26,6 +32,14 @@ using ConfiguredUnits = std::map<std::string, ConfiguredUnit>;
 [[nodiscard]] ConfiguredUnits configured_units(const cib::Document& document, LocalTime now);
 /// Returns the guards that each node needs for those units.
 [[nodiscard]] Requirements requirements_of(const ConfiguredUnits& units);
+
+/// Returns the time after which a stop of `unit` on `node` kills it, or nothing if the stop must not do that.
+///
+/// Only the stop after a failed health check kills, and never a service that has local data. `passing_checks` has the
+/// checks whose latest run on the node has passed. Their fail counts belong to a failure that has ended.
+[[nodiscard]] std::optional<Duration> kill_delay(const cib::Document& document, LocalTime now,
+                                                 const ConfiguredUnit& unit, const std::string& node,
+                                                 const std::set<std::string>& passing_checks);
 
 /// Returns whether a copy on `node` needs a probe, because the cluster manages the resource and has found it stopped
 /// there. An administrator may start a plain resource by hand while it runs nowhere else.

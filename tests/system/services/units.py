@@ -98,7 +98,7 @@ def check_starts(lab: Lab) -> None:
     expect(all(is_active(lab, NODE, unit) for _, _, unit in HEALTHY), "units of all types start without a D-Bus daemon")
     expect(unit_property(lab, NODE, "real", "MainPID") == process, "a unit that was already running is not restarted")
     for unit in ("real", "worker@a:b", "worker@c"):
-        expect(unit_property(lab, NODE, unit, "Restart") == "no" and "relevo-resmgrd" in unit_property(lab, NODE, unit, "Before"),
+        expect(unit_property(lab, NODE, unit, "Restart") == "no" and "relevo-units.target" in unit_property(lab, NODE, unit, "Before"),
                f"{unit} has the drop-in")
     status = shell(lab, NODE, "pcs status")
     expect(failed_resources(lab) == {"dies", "skipped"} and "exit code 3" in status and "condition" in status,

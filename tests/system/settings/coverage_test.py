@@ -25,9 +25,12 @@ PLANTED = [
     ("scheduler/scheduler.cpp", "namespace relevo::scheduler {", 'other.attribute("planted");', "unknown element 'other'"),
 ]
 
+# The cluster of these checks has no systemd. tests/system/services/quick_recovery.py checks this entry.
+NEEDS_SYSTEMD = {("meta", "relevo-kill-after")}
+
 
 def find_problems(source: Path, checked: set[Entry]) -> list[str]:
-    entries, exempt = settings(source) | status_fields(source), set(ONLY_IN_FILES)
+    entries, exempt = settings(source) | status_fields(source), set(ONLY_IN_FILES) | NEEDS_SYSTEMD
     return [*(f"{kind} {name} has no check in tests/system/settings" for kind, name in sorted(entries - checked - exempt)),
             *(f"{kind} {name} is listed in a test, but the product does not have it" for kind, name in sorted((checked | exempt) - entries)),
             *(f"{kind} {name} has a check. Remove it from ONLY_IN_FILES" for kind, name in sorted(checked & exempt))]

@@ -28,7 +28,7 @@ UnitState web_unit(const std::string& active, const std::string& sub = "running"
 
 UnitState with_drop_in(UnitState state) {
   state.drop_in_paths = {relevo::unit_guard::drop_in_path(state.id)};
-  state.before = {"relevo-resmgrd.service"};
+  state.before = {"relevo-units.target"};
   return state;
 }
 
@@ -42,7 +42,10 @@ CallError lost_connection() { return {CallError::Kind::disconnected, relevo::ver
 /// Steps an operation on the alias www.service, and describes each output in a few words.
 class Driver {
  public:
-  explicit Driver(Task task) : operation_(task, "www.service", relevo::Instant(100s)) { feed(UnitOperation::Tick{}); }
+  explicit Driver(Task task, bool is_member = false)
+      : operation_(task, "www.service", relevo::Instant(100s), is_member) {
+    feed(UnitOperation::Tick{});
+  }
 
   std::string feed(const UnitOperation::Input& input) {
     last_ = operation_.step(input, now_);
@@ -63,7 +66,7 @@ class Driver {
   }
   /// Runs a start until systemd has accepted the job.
   void queue_start() {
-    REQUIRE(feed(web_unit("inactive")) == "write query");
+    REQUIRE(feed(web_unit("inactive")) == "order query");
     REQUIRE(feed(web_unit("inactive")) == "start");
     feed(UnitOperation::JobQueued{"job"});
   }
@@ -83,7 +86,7 @@ TEST_CASE("the recovery of a failed unit waits for no daemon-reload") {
   const auto crashed = with_drop_in(web_unit("failed"));
   CHECK(Driver(Task::stop).feed(crashed) == "remove reload later=0");
   Driver start(Task::start);
-  CHECK(start.feed(crashed) == "write reset");
+  CHECK(start.feed(crashed) == "order reset");
   CHECK(start.feed(web_unit("inactive")) == "start");
 }
 
@@ -100,7 +103,7 @@ TEST_CASE("units: a start succeeds after the service has stayed active for the s
   Driver start(Task::start);
   auto restarting = web_unit("inactive");
   restarting.restart = "always";
-  CHECK(start.feed(restarting) == "write query");
+  CHECK(start.feed(restarting) == "order query");
   CHECK(start.operation().unit() == "web.service");
   CHECK(start.feed(restarting) == "reload");
   CHECK(start.feed(UnitOperation::Reloaded{}) == "query");
@@ -217,6 +220,31 @@ TEST_CASE("units: the drop-in has no ordering that would form a cycle", "[execut
   auto late = web_unit("active");
   late.after = {"multi-user.target"};
   CHECK(Driver(Task::probe).feed(late) == "write reload=0");
+}
+
+TEST_CASE("units: a member of a service delays no other unit by a daemon-reload", "[executor]") {
+  Driver start(Task::start, true);
+  start.queue_start();
+  start.feed(UnitOperation::JobRemoved{"job", "done"});
+  CHECK(start.feed(web_unit("active")) == "order reload later=0");
+  CHECK(Driver(Task::monitor, true).feed(web_unit("active")) == "order reload later=0");
+
+  Driver stop(Task::stop, true);
+  CHECK(stop.feed(with_drop_in(web_unit("active"))) == "remove stop");
+  stop.feed(UnitOperation::JobQueued{"job"});
+  CHECK(stop.wait() == "query");
+  CHECK(stop.feed(with_job(with_drop_in(web_unit("deactivating")))).empty());
+  CHECK(stop.feed(UnitOperation::JobRemoved{"job", "done"}) == "query");
+  CHECK(stop.feed(with_drop_in(web_unit("inactive"))) == "reload later=0");
+}
+
+TEST_CASE("units: a start whose job a shutdown has replaced does not wait for the resource manager", "[executor]") {
+  Driver start(Task::start);
+  start.queue_start();
+  CHECK(start.feed(UnitOperation::JobRemoved{"job", "canceled"}) == "query");
+  CHECK(start.feed(with_job(with_drop_in(web_unit("activating")))) == "write reload");
+  CHECK(start.feed(UnitOperation::Reloaded{}) == "query");
+  CHECK(start.feed(web_unit("inactive")) == "=1");
 }
 
 }  // namespace unit_operation_test
