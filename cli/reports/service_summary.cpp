@@ -121,7 +121,7 @@ ServiceSummary summarize_services(const cib::Document& document, const status::C
   ServiceSummary summary;
   for (const auto& one : service::list_services(document, now)) {
     const bool is_serving = one.state == "running" || one.state == "degraded";
-    SummaryEntry entry{one.service.definition.name, one.state, is_serving ? one.node : "", one.stopped_resource};
+    SummaryEntry entry{one.service.definition.name, one.state_text(), is_serving ? one.node : "", one.stopped_resource};
     entry.local_data = one.local_data;
     entry.resources.insert(one.service.primitives.begin(), one.service.primitives.end());
     for (const auto& address : addresses)

@@ -130,7 +130,7 @@ void create_address(edit::Draft& draft, const edit::NewResource& wanted, bool fo
 
 edit::EditResult add_service(const cib::Document& document, const Request& request,
                              const edit::MetadataLoader& load_metadata, const edit::AddressProbe& probe,
-                             const UnitSets& sets, LocalTime now) {
+                             const UnitSets& sets, LocalTime now, KillAdvice kill_advice) {
   edit::EditResult result;
   const auto current = service_of(document, request);
   if (!current) {
@@ -165,7 +165,7 @@ edit::EditResult add_service(const cib::Document& document, const Request& reque
   Names address_ids;
   for (const auto& address : wanted.addresses)
     address_ids.push_back(edit::vip::id_of(find_address(draft.document(), address)));
-  write_service(draft, {document, *current, request, wanted, address_ids, sets, now}, result);
+  write_service(draft, {document, *current, request, wanted, address_ids, sets, now, kill_advice}, result);
   check_wrappers(draft.document(), wanted, result);
   for (const auto& name : services_with_split_addresses(draft.document()))
     if (!is_listed(services_with_split_addresses(document), name))

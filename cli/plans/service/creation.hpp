@@ -23,6 +23,6 @@ namespace relevo::cli::service {
 [[nodiscard]] edit::EditResult add_service(const cib::Document& document, const Request& request,
                                            const edit::MetadataLoader& load_metadata,
                                            const edit::AddressProbe& probe = {}, const UnitSets& sets = {},
-                                           LocalTime now = {{}, {}});
+                                           LocalTime now = {{}, {}}, KillAdvice kill_advice = KillAdvice::unknown);
 
 }  // namespace relevo::cli::service

@@ -64,6 +64,7 @@ void visit_members(IsOneOf<UnitState> auto& state, const auto& visit) {
 void visit_members(IsOneOf<UnitSet> auto& set, const auto& visit) {
   visit("members", set.members);
   visit("unmanaged", set.unmanaged);
+  visit("attached", set.attached);
   visit("leave_processes", set.leave_processes);
   visit("start_timeout", set.start_timeout);
   visit("stop_timeout", set.stop_timeout);

@@ -16,6 +16,8 @@
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_placement.hpp"
 #include "common/message/codes/service_update.hpp"
+#include "resmgr/cib/resource_view.hpp"
+#include "resmgr/model/kill_after.hpp"
 #include "resmgr/model/unit_name.hpp"
 #include "resmgr/procedure/failed_action.hpp"
 
@@ -49,6 +51,18 @@ Names data_paths_of(const NodeReports& reports) {
   Names paths;
   for (const auto& [node, report] : reports) std::ranges::copy(report.data_paths, std::back_inserter(paths));
   return paths;
+}
+
+KillAdvice kill_advice_of(const NodeReports& reports) {
+  auto advice = reports.empty() ? KillAdvice::unknown : KillAdvice::allowed;
+  for (const auto& [node, report] : reports) {
+    // A node of release 0.4.0 does not search for data.
+    if (!report.data_units)
+      advice = KillAdvice::unknown;
+    else if (!report.data_units->empty() || !report.data_paths.empty())
+      return KillAdvice::has_local_data;
+  }
+  return advice;
 }
 
 class Update final : public procedure::StepMachine {
@@ -189,7 +203,8 @@ class Update final : public procedure::StepMachine {
   Result<Target> derive(const Observation& state, const edit::AddressProbe& probe = {}) {
     auto current = service_of(state.document(), request_);
     if (!current) return pass(current.error());
-    auto change = add_service(state.document(), request_, environment_.load_metadata, probe, sets_, state.now());
+    auto change = add_service(state.document(), request_, environment_.load_metadata, probe, sets_, state.now(),
+                              kill_advice_of(checked_));
     if (!change.errors.empty()) return fail(ErrorKind::invalid, join_messages(change.errors, "\n"));
     auto applied = cib::apply(state.document(), {change.operations, "", "", "", state.now().at});
     if (!applied) return pass(applied.error());
@@ -390,6 +405,10 @@ class Update final : public procedure::StepMachine {
     if (const auto blocked = summary_.judge_blocked_ports(wanted_.definition, active_, connected); !blocked.empty())
       return failure_step(Error(msg::service_update::port_blocked(name(), status.node, blocked)));
     summary_.add_result(status, active_, nonlocal_bind_advice(wanted_.definition, checked_));
+    const cib::ResourceView unit(resource_element(state.document(), wanted_.unit_id));
+    if (const auto delay = unit.own_meta(model::kill_after_attribute);
+        !delay.empty() && original_.check_ids.empty() && !wanted_.check_ids.empty() && summary_.reported_data.empty())
+      summary_.info.push_back(msg::service_update::kills_after_check(name(), delay));
     if (prediction_.lacks_fencing && !wanted_.definition.everywhere)
       summary_.warnings.push_back(msg::service::unfenced());
     return ask_nodes(Stage::trying, NodeAction::trial);

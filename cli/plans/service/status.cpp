@@ -6,6 +6,7 @@
 
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
+#include "resmgr/cib/unit_notices.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 #include "resmgr/takeover/dependencies.hpp"
 
@@ -30,6 +31,17 @@ bool lacks_instance(const scheduler::ClusterState& cluster, scheduler::ResourceI
                                                  std::ranges::count(running, node.name) == 0)
       return true;
   return false;
+}
+
+Names units_waiting_for_upgrade(const scheduler::ClusterState& cluster, const Service& service,
+                                const std::string& node) {
+  Names units;
+  const auto index = scheduler::find_node(cluster, node);
+  if (!index) return units;
+  for (const auto& [name, value] : cluster.nodes[*index].attributes)
+    for (const auto& unit : service.units)
+      if (name == cib::unit_notice && is_listed(words(value), "upgrade=" + unit.name)) units.push_back(unit.name);
+  return units;
 }
 
 /// Unlike health::check_text(), the result always has the address and the port.
@@ -71,6 +83,8 @@ ServiceStatus status_of(const procedure::Observation& state, const Service& serv
     status.state = "disabled";
   else
     status.state = "stopped";
+  if (std::ranges::count(status.unit_nodes, status.node) != 0)
+    status.waiting_units = units_waiting_for_upgrade(cluster, service, status.node);
   return status;
 }
 
@@ -101,7 +115,8 @@ nlohmann::json to_json(const ServiceStatus& status) {
   return {{"name", definition.name},
           {"unit", definition.unit},
           {"address", text_or_null(definition.address)},
-          {"state", status.state},
+          {"state", status.waiting_units.empty() ? status.state : "degraded"},
+          {"waiting_for_upgrade", status.waiting_units},
           {"node", text_or_null(status.node)},
           {"unit_nodes", status.unit_nodes},
           {"everywhere", definition.everywhere},
@@ -126,7 +141,9 @@ std::vector<std::string> status_lines(const ServiceStatus& status) {
   const bool is_serving = std::ranges::count(status.unit_nodes, status.node) != 0;
   std::vector<std::string> lines{fmt::format(
       "{} at {}: {}{}", definition.name, definition.address.empty() ? "no address" : join(definition.addresses, ", "),
-      status.state, is_serving ? " on " + status.node : "")};
+      status.state_text(), is_serving ? " on " + status.node : "")};
+  for (const auto& unit : status.waiting_units)
+    lines.push_back(fmt::format("  {} is stopped. The cluster starts it when the package manager has finished.", unit));
   // The first line already names a service that consists of one unit of its own name.
   for (const auto& unit : status.service.units)
     if (unit.members.size() > 1)

@@ -22,6 +22,13 @@ struct ServiceStatus {
   std::vector<std::string> unit_nodes;              ///< the nodes on which the unit runs
   std::string stopped_resource;                     ///< the first resource that does not run where it should, or empty
   std::optional<takeover::LocalData> local_data{};  ///< the data that does not move with the service
+  /// The units on `node` that a package upgrade has stopped. The cluster counts them as running, and so does `state`.
+  std::vector<std::string> waiting_units{};
+
+  /// Returns the state for a person to read.
+  [[nodiscard]] std::string state_text() const {
+    return waiting_units.empty() ? state : "waiting for a package upgrade";
+  }
 };
 
 /// Returns the status of one service.

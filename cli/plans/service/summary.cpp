@@ -98,6 +98,13 @@ void Summary::add_units(const cib::Document& document, const Service& service, c
             unit.name, required, command_that_adds(service.definition, required, unit.name)));
       else if (!runs_with(document, resource, service))
         warnings.push_back(msg::service_update::requires_elsewhere(unit.name, required));
+    for (const auto& other : set.attached) {
+      if (service.definition.everywhere || is_host_unit(other) || resource_of_unit(document, other)) continue;
+      const auto& name = service.definition.name;
+      warnings.push_back(other.ends_with(".service")
+                             ? msg::service_update::starts_unmanaged(unit.name, other, name, short_unit_name(other))
+                             : msg::service_update::starts_unmanaged_trigger(unit.name, other, name));
+    }
   }
 }
 

@@ -85,6 +85,28 @@ bool belongs_to_member(const UnitProperties& other, const UnitProperties& member
   return is_started || (is_stored && !is_replaced);
 }
 
+/// Returns whether a unit that a member has started keeps running after the stop of all members.
+bool outlives_members(const UnitProperties& other, const Names& members) {
+  const bool runs_to_end = other.value("Type") == "oneshot" && other.value("RemainAfterExit") != "yes";
+  const auto stopped_by = related_units(other, {"PartOf", "BindsTo", "Requires", "Requisite", "StopPropagatedFrom"});
+  return other.value("LoadState") == "loaded" && !runs_to_end && other.value("StopWhenUnneeded") != "yes" &&
+         std::ranges::find_first_of(stopped_by, members) == stopped_by.end();
+}
+
+/// Sets UnitSet::attached. A WantedBy= in the other unit's file appears as Wants= of the member.
+Status find_attached_units(const ShowUnit& show, const std::vector<UnitProperties>& members, UnitSet& set) {
+  Names started;
+  for (const auto& member : members)
+    add_units(started, related_units(member, {"Wants", "Upholds", "Requires", "BindsTo"}));
+  for (const auto& name : started) {
+    if (is_listed(set.members, name) || is_listed(set.unmanaged, name)) continue;
+    const auto shown = show(name);
+    if (!shown) return pass(shown.error());
+    if (outlives_members(UnitProperties(*shown), set.members)) set.attached.push_back(name);
+  }
+  return {};
+}
+
 /// Docker's daemon runs the container outside the unit's control group. After a crash of the client, systemd skips
 /// ExecStop= and runs only ExecStopPost=. A restart policy starts the container at boot, despite the guard.
 bool can_leave_container(const UnitProperties& unit) {
@@ -128,6 +150,7 @@ Result<UnitSet> find_unit_set(const ShowUnit& show, const std::string& unit, con
       set.leave_processes.push_back(member.value("Id"));
   }
   std::erase_if(set.unmanaged, [](const auto& name) { return !name.ends_with(".service"); });
+  if (const auto found = find_attached_units(show, members, set); !found) return pass(found.error());
   derive_timeouts(members, set);
   merge_unit_sets(set, {});
   return set;
@@ -139,6 +162,8 @@ void merge_unit_sets(UnitSet& set, const UnitSet& other) {
   if (!set.members.empty()) std::sort(set.members.begin() + 1, set.members.end());
   add_units(set.unmanaged, other.unmanaged);
   std::erase_if(set.unmanaged, [&](const auto& name) { return is_listed(set.members, name); });
+  add_units(set.attached, other.attached);
+  std::erase_if(set.attached, [&](const auto& name) { return is_listed(set.members, name); });
   add_units(set.leave_processes, other.leave_processes);
   set.start_timeout = std::max(set.start_timeout, other.start_timeout);
   set.stop_timeout = std::max(set.stop_timeout, other.stop_timeout);

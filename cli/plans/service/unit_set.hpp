@@ -2,6 +2,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <string>
@@ -17,11 +18,19 @@ struct UnitSet {
   std::vector<std::string> unmanaged{};  ///< the services that the members require, which do not stop with them
   std::vector<std::string> leave_processes{};  ///< the members whose KillMode= leaves processes after a stop
   std::chrono::seconds start_timeout{100}, stop_timeout{100};
+  std::vector<std::string> attached{};  ///< the other units that start with the members, and do not stop with them
   bool operator==(const UnitSet&) const = default;
 };
 
 /// The sets by the name that the user has given.
 using UnitSets = std::map<std::string, UnitSet>;
+
+/// What the nodes have reported about the use of relevo-kill-after for a service.
+enum class KillAdvice : std::uint8_t {
+  unknown,  ///< the nodes have not been asked, or one of them runs release 0.4.0
+  allowed,
+  has_local_data,
+};
 
 /// Returns the output of `systemctl show` for a unit.
 using ShowUnit = std::function<Result<std::string>(const std::string& unit)>;

@@ -20,6 +20,7 @@
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/vip/new_address.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
+#include "resmgr/model/kill_after.hpp"
 #include "resmgr/model/service_attribute.hpp"
 #include "resmgr/model/service_units.hpp"
 #include "resmgr/model/start_alone.hpp"
@@ -284,6 +285,22 @@ class ServiceWriter {
     }
   }
 
+  /// A service of an earlier release never gets the attribute, because its administrator relies on the full timeout.
+  void write_kill_delay(pugi::xml_node unit, bool is_new_unit) {
+    const auto& request = change_.request;
+    const bool is_new_service = current_.units.empty();
+    // A repeated addition changes nothing. The nodes kill no service whose data they have found.
+    const bool has_found_data = change_.kill_advice == KillAdvice::has_local_data && !request.service.empty();
+    const bool needs_full_stop = has_found_data || wanted_.file_system || !wanted_.local_files.empty() ||
+                                 (wanted_.stop_timeout && !request.stop_timeout.empty());
+    if (needs_full_stop) return set_meta(unit, {{model::kill_after_attribute, ""}});
+    if (is_new_service && change_.kill_advice == KillAdvice::allowed)
+      set_meta(unit, {{model::kill_after_attribute, model::default_kill_after}});
+    if (is_new_service || !is_new_unit) return;
+    const cib::ResourceView first(resource_element(change_.original, current_.unit_id));
+    set_meta(unit, {{model::kill_after_attribute, first.own_meta(model::kill_after_attribute)}});
+  }
+
   void write_units() {
     const auto parent = write_unit_parent();
     for (const auto& name : wanted_.units) {
@@ -299,6 +316,7 @@ class ServiceWriter {
         set_meta(primitive, {{local_files_meta, join(wanted_.local_files, ",")}});
       if (!is_new) write_recovery(primitive);
       write_members_and_timeouts(unit, is_new);
+      write_kill_delay(primitive, is_new);
       unit_ids_.push_back(unit.id);
       kept_.push_back(unit.id);
     }

@@ -17,6 +17,7 @@ struct ServiceChange {
   const Names& address_ids;  ///< the resources of the wanted addresses, which the draft must already have
   const UnitSets& sets;
   LocalTime now;  ///< for the rules in the configuration
+  KillAdvice kill_advice;
 };
 
 /// Changes only what differs between the two definitions, so the administrator's own edits remain.

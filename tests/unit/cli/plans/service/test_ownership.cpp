@@ -8,10 +8,13 @@
 #include "common/message/codes/lost_references.hpp"
 #include "common/message/codes/service_ownership.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/forecast/effects.hpp"
 #include "resmgr/procedure/observation.hpp"
+#include "resmgr/takeover/record.hpp"
+#include "resmgr/unit_guard/watch/configured_units.hpp"
 
 namespace relevo::cli::service {
 namespace {
@@ -65,7 +68,7 @@ struct OwnedCluster {
     document = std::move(applied->document);
   }
 
-  void change(const Request& request) {
+  void change(const Request& request, KillAdvice kill_advice = KillAdvice::unknown) {
     const auto load_metadata = [](const edit::Agent&) -> Result<edit::AgentMetadata> {
       edit::AgentMetadata metadata;
       metadata.parameters.emplace_back().name = "ip";
@@ -73,7 +76,7 @@ struct OwnedCluster {
     };
     UnitSets sets;
     for (const auto* unit : {"app.service", "worker.service", "other.service"}) sets[unit].members = {unit};
-    commit(add_service(document, request, load_metadata, {}, sets, ownership_time));
+    commit(add_service(document, request, load_metadata, {}, sets, ownership_time, kill_advice));
   }
 
   void add_app(bool everywhere) { change({.unit = "app", .vip = own_ip, .everywhere = everywhere}); }
@@ -362,6 +365,59 @@ TEST_CASE("service ownership: a group or a setting of the administrator is not t
     CHECK(cluster.meta("app-worker", local_files_meta) == "/a,/b");
     CHECK(cluster.app().definition.local_files == Names{"/a", "/b"});
   }
+}
+
+TEST_CASE("service: only a new service without data or a stop timeout is killed after a failed check") {
+  OwnedCluster cluster;
+  const auto delay = [&](const char* id = "app") { return cluster.meta(id, "relevo-kill-after"); };
+  SECTION("an update never adds the delay") {
+    cluster.change({.unit = "app", .vip = own_ip}, GENERATE(KillAdvice::unknown, KillAdvice::has_local_data));
+    cluster.change({.service = "app", .add_units = {"worker"}}, KillAdvice::allowed);
+    CHECK((delay() + delay("app-worker")).empty());
+    return;
+  }
+  cluster.change({.unit = "app", .vip = own_ip}, KillAdvice::allowed);
+  cluster.change({.service = "app", .add_units = {"worker"}});
+  CHECK(delay() == "10s");
+  CHECK(delay("app-worker") == "10s");
+  SECTION("a stop timeout") { cluster.change({.service = "app", .stop_timeout = "5min"}); }
+  SECTION("local files") { cluster.change({.service = "app", .local_files = {"/srv"}}); }
+  SECTION("local data") { cluster.change({.service = "app"}, KillAdvice::has_local_data); }
+  SECTION("a disk") { cluster.change({.service = "app", .device = "/dev/sdb", .directory = "/srv", .fstype = "ext4"}); }
+  CHECK((delay() + delay("app-worker")).empty());
+}
+
+TEST_CASE("service: a node kills a unit only while its own health check has failed") {
+  OwnedCluster cluster;
+  cluster.change({.vip = own_ip, .name = "app", .tcp = "80", .units = {"app", "worker"}}, KillAdvice::allowed);
+  const auto unit = [&](const char* name) {
+    return unit_guard::configured_units(cluster.document, ownership_time).at(name);
+  };
+  const auto delay_on = [&](const char* node, const std::set<std::string>& passing = {}) {
+    return unit_guard::kill_delay(cluster.document, ownership_time, unit("app.service"), node, passing);
+  };
+  CHECK(unit("app.service").next_unit == "worker.service");
+  CHECK(unit("worker.service").next_unit.empty());
+  CHECK_FALSE(delay_on("n1"));
+  attributes::set_transient(cluster.document, "1", "fail-count-app-check#monitor_5000", "1");
+  attributes::set_transient(cluster.document, "1", "last-failure-app-check#monitor_5000",
+                            std::to_string(ownership_time.at.seconds));
+  CHECK(delay_on("n1") == 10s);
+  CHECK_FALSE(delay_on("n2"));
+  CHECK_FALSE(delay_on("n1", {"app-check"}));
+  SECTION("the nodes have found data") {
+    attributes::set_transient(cluster.document, "2", takeover::record_attribute,
+                              takeover::encode_data_paths({{"worker.service", "n2", "/srv/db", true}}, 4096));
+  }
+  SECTION("the administrator has declared data") {
+    cluster.append(
+        "app-worker",
+        R"(<meta_attributes id="own"><nvpair id="own-p" name="relevo-local-files" value="/srv"/></meta_attributes>)");
+  }
+  SECTION("the administrator has added a file system") {
+    cluster.append("app-service", R"(<primitive id="fs" class="ocf" provider="heartbeat" type="Filesystem"/>)");
+  }
+  CHECK_FALSE(delay_on("n1"));
 }
 
 TEST_CASE("service rules: a setting whose rule is false decides nothing") {

@@ -401,7 +401,8 @@ TEST_CASE("The requests and reports of a service have the form of release 0.4.0"
                                 "start_timeout": 7, "stop_timeout": 8}},
     "states": {"a.service": {"enabled": true, "active": false}}, "blocked_ports": [{"port": 80, "text": "b"}]})");
   auto reports = decode_reports(answer_with({{"status", 200}, {"text", report.dump()}}), {"n2"});
-  const auto answered = nlohmann::json::parse(encode_report(reports.at("n2")));
+  auto answered = nlohmann::json::parse(encode_report(reports.at("n2")));
+  answered["unit_sets"]["a.service"].erase("attached");
   for (const auto& [name, value] : report.items()) CHECK(answered.at(name) == value);
   CHECK(!reports.at("n2").data_units);
 

@@ -46,6 +46,17 @@ TEST_CASE("A disabled trigger is a member only if it was one before") {
   CHECK(set_of_db(units, {"db.socket"}).value().members.size() == 2);
 }
 
+TEST_CASE("A unit that starts with a service is attached unless it ends with it") {
+  const auto set =
+      set_of_db({{"db.service",
+                  "Wants=mailer.service dump.timer setup.service needy.service idle.service network.target\n"
+                  "Upholds=agent.service\n"},
+                 {"setup.service", "Type=oneshot"},
+                 {"needy.service", "Requires=db.service"},
+                 {"idle.service", "StopWhenUnneeded=yes"}});
+  CHECK(set.value().attached == Units{"agent.service", "dump.timer", "mailer.service"});
+}
+
 TEST_CASE("A Docker container that could run without its unit is refused") {
   const auto accepts = [](const char* arguments, const char* stop_setting) {
     return set_of_db(
