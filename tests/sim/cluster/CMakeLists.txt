@@ -1,7 +1,7 @@
 relevo_test_program(relevo_sim_cluster SOURCES main.cpp scenario.cpp scenario_file.cpp world.cpp hosts.cpp daemon.cpp network.cpp bus.cpp votes.cpp agents.cpp
   fence_devices.cpp faults.cpp episodes.cpp checks.cpp explain_check.cpp fence_checks.cpp watchdog_daemon.cpp
   watchdog_devices.cpp administrator.cpp procedures.cpp hypervisor.cpp forecasts.cpp recovery.cpp
-  recovery_episodes.cpp signs_of_life.cpp witness_daemon.cpp witness_episodes.cpp
+  recovery_episodes.cpp signs_of_life.cpp witness_daemon.cpp witness_episodes.cpp takeover_episodes.cpp
   DEPS relevo_resmgr_controller relevo_resmgr_explain relevo_resmgr_forecast relevo_resmgr_status relevo_plan_check
   relevo_membership_watchdog relevo_membership_quorum relevo_sim_witness Threads::Threads)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
@@ -14,6 +14,7 @@ add_test(NAME "sim_cluster: without fencing, seeds 101 to 200 pass all checks" C
 add_test(NAME "sim_cluster: with fencing, seeds 1 to 60 pass all checks" COMMAND relevo_sim_cluster --fencing 1 60)
 add_test(NAME "sim_cluster: with watchdogs, seeds 1 to 24 pass all checks" COMMAND relevo_sim_cluster --watchdog 1 24)
 add_test(NAME "sim_cluster: with a witness, seeds 1 to 150 pass all checks" COMMAND relevo_sim_cluster --witness 1 150)
+add_test(NAME "sim_cluster: with standby nodes and faulty devices, 16 clusters pass all checks" COMMAND relevo_sim_cluster --takeovers 1 16)
 add_test(NAME "sim_cluster: the forecasts for 100 clusters come true" COMMAND relevo_sim_cluster --forecasts 1 100)
 add_test(NAME "sim_cluster: the history of a lost node does not prevent a shutdown lock" COMMAND relevo_sim_cluster --forecasts 118)
 add_test(NAME "sim_cluster: with freeze, a booting node waits before it starts an exempt resource" COMMAND relevo_sim_cluster --forecasts 373)
@@ -35,6 +36,8 @@ add_test(NAME "sim_cluster: the checks detect the planted bug no-guard-time"
   COMMAND relevo_sim_cluster --plant no-guard-time 1 100)
 add_test(NAME "sim_cluster: the checks detect the planted bug claims-overwrite"
   COMMAND relevo_sim_cluster --witness --plant claims-overwrite 1 100)
+add_test(NAME "sim_cluster: the checks detect the planted bug power-stays-off"
+  COMMAND relevo_sim_cluster --takeovers --plant power-stays-off 1 100)
 foreach(bug no-grace device-does-nothing status-always-off wrong-port repeated-call endless-calls late-call
     unfencing-does-nothing promoted-max-two disk-drops-writes monitor-misreports results-dropped updates-ignored
     refusals-dropped no-signs-of-life)

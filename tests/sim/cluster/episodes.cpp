@@ -65,6 +65,7 @@ std::vector<World::Action> World::episode_actions(Host& host, const Step& step) 
 }
 
 void World::run_episode() {
+  if (scenario_.takeovers && rng_.chance(2, 3)) return takeover_episode();
   if (scenario_.witness && rng_.chance(1, 3)) return witness_episode();
   if (scenario_.checks_recovery && rng_.chance(1, 3)) return recovery_episode();
   if (scenario_.administrator && rng_.chance(1, 2)) {
@@ -342,6 +343,7 @@ void World::repair_hosts() {
     const bool is_half_off = host->has_power() && host->outlet_a != host->outlet_b;
     if (!is_half_off || std::ranges::none_of(nodes_, has_pending_fence))
       host->switched_on = host->outlet_a = host->outlet_b = true;
+    if (host->has_power()) host->switched_off_at_fault.reset();
     begin_boot(*host);
     start_membership(*host);
     start_process(*host);
@@ -375,7 +377,10 @@ void World::end_faults() {
   procedures_ = 0;
   agents_may_fail_ = fallback_devices_lie_ = are_power_devices_away_ = is_calm_ = false;
   race_loser_ = {};
-  for (auto* host : nodes_) host->disk.is_stalled = false;
+  for (auto* host : nodes_) {
+    host->disk.is_stalled = false;
+    host->power_device = {};
+  }
   reach_arbiter();
   heal_network();
   repair_watchdogs();

@@ -100,6 +100,7 @@ std::vector<World::Fault> World::faults_of(Host& host) {
       {"wrong fence password", 4 * with_power_device, [&] { misconfigure_devices(nullptr); }},
   };
   std::ranges::move(store_faults_of(host), std::back_inserter(faults));
+  std::ranges::move(takeover_faults_of(host), std::back_inserter(faults));
   return faults;
 }
 

@@ -3,6 +3,9 @@
 // A call takes some time until the device acts and some more until the agent exits. It can fail before or after the
 // device has acted, or hang. A device of the second fencing level can report "off" falsely. A device with a wrong port
 // also reports success falsely.
+//
+// `off` and `on` are separate actions, and `reboot` does one after the other. A call that is killed keeps the effect
+// that it has had until then, so a host can stay off.
 #include "common/base/text.hpp"
 #include "tests/sim/cluster/world.hpp"
 
@@ -27,6 +30,13 @@ std::string parameter(const std::string& input, const std::string& name) {
   for (const auto& line : split(input, '\n'))
     if (line.starts_with(name + "=")) return std::string(line.substr(name.size() + 1));
   return {};
+}
+
+bool& switch_of(Host& host, const std::string& device) {
+  return device == "storage" ? host.has_storage_key
+         : device == "pdu-a" ? host.outlet_a
+         : device == "pdu-b" ? host.outlet_b
+                             : host.switched_on;
 }
 
 }  // namespace
@@ -67,7 +77,7 @@ void World::call_device(Host& host, RunId id) {
   if (is_recorded) failure_injected_ = true;
   const Duration until_action = failure == Failure::hang ? 10min : draw_duration(scenario_.agents.device_slow, 100s);
   const auto until_exit = draw_duration(scenario_.agents.device_slow, std::max<Duration>(100s - until_action, 20ms));
-  on_agent(host, id, until_action, [=, this, &host, faults_at_call = faults_] {
+  on_agent(host, id, until_action + switching_time(run), [=, this, &host, faults_at_call = faults_] {
     if (is_recorded) failure_injected_ = true;
     if (failure == Failure::before_action || failure == Failure::hang) return exit_agent(host, id, exit_failed);
     host.agents.at(id).device_acted = true;
@@ -75,7 +85,15 @@ void World::call_device(Host& host, RunId id) {
     const auto call = host.agents.at(id);
     const bool lies = is_miswired(call);
     const int result = operate_device(host, call);
-    on_agent(host, id, until_exit, [=, this, &host] {
+    const auto on_time = call.action == "reboot" && result == exit_ok && !lies && call.resource != "storage"
+                             ? hosts_.at(*call.target).power_device.on_time
+                             : Duration(0);
+    if (on_time > 0s)
+      on_agent(host, id, on_time, [this, call] {
+        auto& target = hosts_.at(*call.target);
+        switch_on(target, switch_of(target, call.resource));
+      });
+    on_agent(host, id, on_time + until_exit, [=, this, &host] {
       // A slow call can report the outage of its device after the cluster has settled again.
       if (is_recorded || (result == exit_failed && !call.target)) failure_injected_ = true;
       if (failure == Failure::after_action) return exit_agent(host, id, exit_failed);
@@ -110,10 +128,7 @@ int World::operate_device(Host& caller, const AgentRun& run) {
   if (!run.target) return exit_failed;
   auto& target = hosts_.at(*run.target);
   const bool is_storage = run.resource == "storage";
-  auto& state = is_storage                ? target.has_storage_key
-                : run.resource == "pdu-a" ? target.outlet_a
-                : run.resource == "pdu-b" ? target.outlet_b
-                                          : target.switched_on;
+  auto& state = switch_of(target, run.resource);
   if (&state == &target.switched_on && target.board_dead) return exit_failed;
   if (run.action == "status") {
     count("status queries");
@@ -127,8 +142,13 @@ int World::operate_device(Host& caller, const AgentRun& run) {
   if (planted(run.action == "on" ? PlantedBug::unfencing_does_nothing : PlantedBug::device_does_nothing))
     return exit_ok;
   if (!is_storage) {
-    if (run.action != "on") set_switch(target, state, false);
-    if (run.action != "off") set_switch(target, state, true);
+    if (run.action == "on") return switch_on(target, state);
+    // A node that fences itself cannot switch itself on afterward, so the device does that at once.
+    const bool is_own = &caller == &target;
+    if (target.has_power() && !is_own) target.switched_off_at_fault = faults_;
+    set_switch(target, state, false);
+    // Like real agents, a reboot succeeds once the host is off. call_device() completes a slow one.
+    if (run.action == "reboot" && (is_own || target.power_device.on_time == 0s)) switch_on(target, state);
     return exit_ok;
   }
   if (run.action == "on" && &caller == &target) {
@@ -144,9 +164,30 @@ int World::operate_device(Host& caller, const AgentRun& run) {
   return exit_ok;
 }
 
+Duration World::switching_time(const AgentRun& run) const {
+  if (!run.target || run.resource == "storage") return 0s;
+  const auto& target = hosts_.at(*run.target);
+  if (target.board_dead && !run.resource.starts_with("pdu")) return target.power_device.silence;
+  if (run.action == "on") return target.power_device.on_time;
+  return run.action == "off" || run.action == "reboot" ? target.power_device.off_time : 0s;
+}
+
+int World::switch_on(Host& target, bool& power_switch) {
+  if (planted(PlantedBug::power_stays_off)) return exit_ok;
+  if (target.power_device.refuses_on) {
+    log("the device cannot switch {} on", target.name);
+    count("refused power-ons");
+    target.switched_off_at_fault.reset();  // the agent reports a successful reboot
+    return exit_failed;
+  }
+  set_switch(target, power_switch, true);
+  return exit_ok;
+}
+
 void World::set_switch(Host& host, bool& power_switch, bool on) {
   const bool had_power = host.has_power();
   power_switch = on;
+  if (host.has_power()) host.switched_off_at_fault.reset();
   if (!host.has_power())
     crash_host(host);
   else if (!had_power)

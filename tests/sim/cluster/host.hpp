@@ -106,6 +106,13 @@ struct FenceEvidence {
   std::map<NodeId, Contact> contacts;
 };
 
+/// The defects of the power devices of one host. They end with the episode.
+struct PowerDevice {
+  Duration off_time{0}, on_time{0};  ///< the additional time that the device needs to switch
+  Duration silence{0};               ///< how long a call waits for a dead management board
+  bool refuses_on = false;
+};
+
 struct Host {
   NodeId id;
   std::string name;
@@ -117,6 +124,9 @@ struct Host {
   bool board_dead = false;      ///< the management board lost power with the host
   bool has_lost_power = false;  ///< a fault has cut the power, and not a fence
   bool broken = false;          ///< the host neither boots nor starts its daemons until it is repaired
+  PowerDevice power_device;
+  /// The value of the fault counter when a fence device cut the power. Reset when the host has power again.
+  std::optional<std::uint64_t> switched_off_at_fault;
   bool has_storage_key = false;
   bool key_removed_since_boot = false;
   [[nodiscard]] bool has_power() const { return switched_on && (outlet_a || outlet_b); }

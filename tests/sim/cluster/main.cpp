@@ -28,6 +28,7 @@ Simulate one cluster for each seed, inject faults, and check the cluster's safet
                     The default is virtual IPs without fencing.
   --watchdog        Simulate such clusters with watchdog fencing and up to three SBD disks.
   --witness         Simulate two nodes with a witness: without fencing, with fence devices or with watchdogs.
+  --takeovers       Simulate clusters with standby nodes, and with slow or dead power devices.
   --long            Run each cluster for one hour.
   --hours N         Run long clusters from FIRST_SEED on, until N hours are simulated.
   --promotions N    Start a promotable clone N times on three nodes, without faults.
@@ -68,12 +69,13 @@ constexpr std::array plants{
     Plant{"refusals-dropped", PlantedBug::refusals_dropped, Check::late_answer},
     Plant{"no-signs-of-life", PlantedBug::no_signs_of_life, Check::active_twice},
     Plant{"claims-overwrite", PlantedBug::claims_overwrite, Check::two_holders},
+    Plant{"power-stays-off", PlantedBug::power_stays_off, Check::left_off},
 };
 
 struct Options {
   std::uint64_t first = 1, last = 1, hours = 0, promotions = 0, jobs = 1;
   bool fencing = false, watchdog = false, long_run = false, trace = false, twice = false, stops_early = false;
-  bool forecasts = false, witness = false;
+  bool forecasts = false, witness = false, takeovers = false;
   std::set<Check> ignored;
   const Plant* plant = nullptr;
   std::string store_file, scenario_file;
@@ -94,7 +96,8 @@ std::optional<Options> parse_options(const std::vector<std::string>& args) {
   const std::map<std::string, bool*> flags{{"--fencing", &options.fencing}, {"--watchdog", &options.watchdog},
                                            {"--long", &options.long_run},   {"--forecasts", &options.forecasts},
                                            {"--trace", &options.trace},     {"--first", &options.stops_early},
-                                           {"--twice", &options.twice}, {"--witness", &options.witness}};
+                                           {"--twice", &options.twice}, {"--witness", &options.witness},
+                                           {"--takeovers", &options.takeovers}};
   const std::map<std::string, std::uint64_t*> numbers{
       {"--hours", &options.hours}, {"--promotions", &options.promotions}, {"--jobs", &options.jobs}};
   std::vector<std::uint64_t> seeds;
@@ -122,11 +125,12 @@ std::optional<Options> parse_options(const std::vector<std::string>& args) {
   const bool runs_many = seeds.size() > 1 || options.hours > 0;
   if (!options.store_file.empty() && (runs_many || options.forecasts || options.twice || options.plant != nullptr))
     return std::nullopt;
-  if (options.witness && (options.fencing || options.watchdog || options.forecasts || options.promotions > 0))
+  const bool has_other_kind = options.fencing || options.watchdog || options.forecasts || options.promotions > 0;
+  if ((options.witness && has_other_kind) || (options.takeovers && (has_other_kind || options.witness)))
     return std::nullopt;
   if (!options.scenario_file.empty()) {
     const bool draws = !seeds.empty() || options.forecasts || options.fencing || options.watchdog || options.long_run ||
-                       options.hours > 0 || options.promotions > 0 || options.witness;
+                       options.hours > 0 || options.promotions > 0 || options.witness || options.takeovers;
     return draws ? std::nullopt : std::optional(options);
   }
   if (seeds.empty() || seeds.size() > 2 || seeds.front() > seeds.back()) return std::nullopt;
@@ -151,6 +155,7 @@ Result<Scenario> load_scenario(const std::string& path) {
 Scenario scenario_of(const Options& options, std::uint64_t seed) {
   auto scenario = options.stored           ? *options.stored
                   : options.promotions > 0 ? promotion_scenario(seed, options.promotions)
+                  : options.takeovers      ? takeover_scenario(seed, options.long_run)
                   : options.witness        ? witness_scenario(seed, options.long_run)
                   : options.watchdog       ? watchdog_scenario(seed, options.long_run)
                                            : draw_scenario(seed, options.fencing, options.long_run);
@@ -165,6 +170,7 @@ std::string replay_command(const Options& options, std::uint64_t seed) {
   if (options.fencing) command += options.watchdog ? " --watchdog" : " --fencing";
   if (options.forecasts) command += " --forecasts";
   if (options.witness) command += " --witness";
+  if (options.takeovers) command += " --takeovers";
   if (options.long_run) command += " --long";
   if (options.promotions > 0) command += fmt::format(" --promotions {}", options.promotions);
   for (const auto check : options.ignored) command += fmt::format(" --ignore {}", name_of(check));
@@ -235,6 +241,7 @@ int run_seeds(const Options& options) {
   // A range of seeds in which nothing happens proves nothing.
   const auto* essential = options.forecasts        ? "forecasts"
                           : options.promotions > 0 ? "promotions"
+                          : options.takeovers      ? "required takeovers"
                           : options.witness        ? "won claims"
                           : options.fencing        ? "successful fences"
                                                    : "acknowledged changes";

@@ -78,12 +78,15 @@ void World::recover(Host* stays_down) {
     }
     advance(std::clamp<Duration>((now_ - unaided_since) / 8, 500ms, 5s));
   }
+  const auto took = now_ - began;
+  // The wait would change the course of the other clusters, whose seeds are known to find bugs.
+  if (scenario_.takeovers) require_power_on();
   is_recovering_ = is_calm_ = is_direct_cable_dead_ = false;
   if (failed()) return;
-  count(commands > 0          ? "recoveries with a command"
-        : now_ < began + 1min ? "recoveries within 1 min"
-        : now_ < began + 4min ? "recoveries within 4 min"
-                              : "recoveries within 8 min");
+  count(commands > 0  ? "recoveries with a command"
+        : took < 1min ? "recoveries within 1 min"
+        : took < 4min ? "recoveries within 4 min"
+                      : "recoveries within 8 min");
 }
 
 bool World::may_stay_down(const Host& host) const {

@@ -41,17 +41,25 @@ enum class Check {
   late_answer,
   two_holders,
   stale_holder,
+  left_off,
 };
 
 /// The names on the command line and in the output, in the order of `Check`.
-inline constexpr std::array<std::string_view, 25> check_names{
-    "active-twice",       "two-primaries",        "healthy-node-fenced", "double-fence",
-    "fence-loop",         "fence-without-quorum", "start-during-fence",  "start-before-unfencing",
-    "needless-stop",      "false-failure",        "lost-change",         "not-settled",
-    "states-differ",      "controller-bug",       "unsafe-plan",         "explain-differs",
-    "healthy-node-reset", "stale-cache",          "needless-standby",    "dc-in-safe-mode",
-    "forecast-differs",   "no-recovery",          "late-answer",         "two-holders",
-    "stale-holder"};
+inline constexpr std::array<std::string_view, 26> check_names{
+    "active-twice",        "two-primaries",
+    "healthy-node-fenced", "double-fence",
+    "fence-loop",          "fence-without-quorum",
+    "start-during-fence",  "start-before-unfencing",
+    "needless-stop",       "false-failure",
+    "lost-change",         "not-settled",
+    "states-differ",       "controller-bug",
+    "unsafe-plan",         "explain-differs",
+    "healthy-node-reset",  "stale-cache",
+    "needless-standby",    "dc-in-safe-mode",
+    "forecast-differs",    "no-recovery",
+    "late-answer",         "two-holders",
+    "stale-holder",        "left-off",
+};
 
 [[nodiscard]] inline std::string_view name_of(Check check) { return check_names.at(static_cast<std::size_t>(check)); }
 

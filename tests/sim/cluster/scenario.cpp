@@ -184,6 +184,37 @@ Scenario witness_scenario(std::uint64_t seed, bool long_run) {
   return scenario;
 }
 
+Scenario takeover_scenario(std::uint64_t seed, bool long_run) {
+  struct Kind {
+    std::size_t nodes;
+    Fencing fencing;
+    std::size_t sbd_disks = 0;
+    bool arbiter = false, witness = false;
+  };
+  constexpr std::array kinds{Kind{2, Fencing::device_per_node},
+                             Kind{2, Fencing::watchdog_levels, 1},
+                             Kind{2, Fencing::watchdog_levels, 0, true, true},
+                             Kind{2, Fencing::power_levels},
+                             Kind{2, Fencing::watchdog_levels, 0, true},
+                             Kind{2, Fencing::sbd_device, 1},
+                             Kind{2, Fencing::shared_switch, 0, true},
+                             Kind{3, Fencing::watchdog_levels}};
+  const auto& kind = kinds.at(seed % kinds.size());
+  auto scenario = draw_scenario(seed, true, long_run);
+  scenario.takeovers = scenario.administrator = scenario.checks_recovery = true;
+  scenario.nodes = kind.nodes;
+  scenario.fencing = kind.fencing;
+  scenario.sbd_disks = kind.sbd_disks;
+  scenario.arbiter = kind.arbiter;
+  scenario.witness = kind.witness;
+  scenario.clone_max = 0;
+  scenario.fence_reaction = "stop";
+  constexpr std::array delays{"n1:10s", "n2:10s", "n1:10s", "n2:10s", ""};
+  scenario.delay_base = delays.at(Rng(seed).fork(10).below(delays.size()));
+  scenario.delay_max = "";
+  return scenario;
+}
+
 Scenario promotion_scenario(std::uint64_t seed, std::uint64_t count) {
   Scenario scenario;
   scenario.seed = seed;

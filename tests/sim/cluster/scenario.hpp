@@ -46,6 +46,7 @@ enum class PlantedBug {
   refusals_dropped,    ///< clients receive no errors
   no_signs_of_life,    ///< the controller never learns that a lost node answers ping
   claims_overwrite,    ///< the store of the witness accepts a claim in place of another record
+  power_stays_off,     ///< a power device reports success and does not switch the node on
 };
 
 enum class Workload {
@@ -89,6 +90,8 @@ struct Scenario {
   bool miswired_fallback = false;  ///< the devices of the second fencing level always report every node as off
   /// Episodes end with a check that the cluster recovers without a repair. It needs an administrator, and adds faults.
   bool checks_recovery = false;
+  /// Adds the faults and episodes of takeover_episodes.cpp. It needs `checks_recovery`.
+  bool takeovers = false;
   AgentBehavior agents;
   Duration longest_boot = 120s;
   Duration duration = 10min;  ///< no new fault episode begins after this time
@@ -126,6 +129,8 @@ inline constexpr Duration failure_grace = 3s;
 [[nodiscard]] Scenario watchdog_scenario(std::uint64_t seed, bool long_run, Workload workload = Workload::faults);
 /// Draws two nodes with a witness. A third each has no fencing, fence devices and watchdogs.
 [[nodiscard]] Scenario witness_scenario(std::uint64_t seed, bool long_run);
+/// Draws a cluster for the faults of takeover_episodes.cpp. Seven of eight have two nodes.
+[[nodiscard]] Scenario takeover_scenario(std::uint64_t seed, bool long_run);
 /// A three-node cluster that starts its promotable clone `count` times.
 [[nodiscard]] Scenario promotion_scenario(std::uint64_t seed, std::uint64_t count);
 /// Draws a cluster of any kind for the comparison of forecasts. Its agents and devices fail only where planted.

@@ -38,6 +38,7 @@ void for_each_setting(Scenario& scenario, const auto& visit) {
   visit("administrator", scenario.administrator);
   visit("miswired-fallback", scenario.miswired_fallback);
   visit("checks-recovery", scenario.checks_recovery);
+  visit("takeovers", scenario.takeovers);
   visit("slow-agent-percent", scenario.agents.slow);
   visit("failed-start-percent", scenario.agents.start_fails);
   visit("failed-stop-percent", scenario.agents.stop_fails);

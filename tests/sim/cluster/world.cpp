@@ -73,6 +73,8 @@ Event World::find_action(const Step& step) {
     if (action.name == step.action) return action.run;
   for (const auto& action : witness_actions(host, step))
     if (action.name == step.action) return action.run;
+  for (const auto& action : takeover_actions(host, step))
+    if (action.name == step.action) return action.run;
   auto faults = faults_of(host);
   std::ranges::move(lone_faults_of(host, step.time), std::back_inserter(faults));
   for (const auto& fault : faults)

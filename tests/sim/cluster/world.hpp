@@ -173,6 +173,10 @@ class World {
   void call_device(Host& host, RunId id);
   /// Carries out the agent's action and returns its exit code.
   [[nodiscard]] int operate_device(Host& caller, const AgentRun& run);
+  /// Returns the time that the defects of the target's power device add before the device acts.
+  [[nodiscard]] Duration switching_time(const AgentRun& run) const;
+  /// Switches the target on, unless its device refuses. Returns the exit code of an `on`.
+  int switch_on(Host& target, bool& power_switch);
   /// Whether the device of the call controls another machine, which is off.
   [[nodiscard]] bool is_miswired(const AgentRun& run) const;
   void set_switch(Host& host, bool& power_switch, bool on);
@@ -368,6 +372,19 @@ class World {
   /// Makes the configured parameters wrong. The devices then refuse every call, or the first one of `miswired` lies.
   void misconfigure_devices(const Host* miswired);
   void record_wrong_off(Host& caller, const Host& target, bool is_status);
+
+  // ---- standby nodes, and slow or dead power devices (takeover_episodes.cpp)
+  [[nodiscard]] std::vector<Fault> takeover_faults_of(Host& host);
+  [[nodiscard]] std::vector<Action> takeover_actions(Host& host, const Step& step);
+  void takeover_episode();
+  void standby_episode();
+  void power_device_episode();
+  /// Advances time until every service runs without the host. The faults continue, and no person helps.
+  void require_takeover(const Host& lost);
+  /// Advances time. The host must not be fenced or reset.
+  void require_survival(const Host& host, Duration time);
+  /// Advances time until the cluster has switched on the hosts that its reboots have switched off.
+  void require_power_on();
 
   // ---- checks of resources and the CIB (checks.cpp)
   void check_limits(const std::string& resource);
