@@ -3,23 +3,32 @@ import contextlib
 import json
 import os
 import random
+import shutil
+import signal
+import subprocess
 import threading
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 from labkit import Lab, wait_until
-from skips import exit_if_part_skipped
+from skips import exit_if_part_skipped, skip_part
 from witness_proxy import FaultProxy, Faults
-from witness_servers import REGION, Minio, lab_network
+from witness_servers import REGION, SEARCH_PATH, Minio, lab_network
 
 CREDENTIALS = "/etc/relevo/witness.credentials"
 REPAIR_INTERVAL, LATE_CLAIM_WAIT = 10, 30  # seconds
 ADDRESSES = ("172.31.0.11", "172.31.0.12")
+STORE_NAME = "store.test"
+NAME_SERVERS = ("172.31.0.53", "172.31.0.54")
 Backup = dict[str, bytes]
 
 
-def need_witness() -> None:
+def need_witness(by_name: bool = False) -> None:
+    if by_name and not shutil.which("dnsmasq", path=SEARCH_PATH):
+        skip_part("the program dnsmasq is missing (apt-get install dnsmasq-base)")
+        exit_if_part_skipped()
     if not Minio.is_installed():
         exit_if_part_skipped()
 
@@ -40,6 +49,7 @@ class LabWitness:
     def __init__(self, lab: Lab) -> None:
         self.lab = lab
         self.double_holds = 0
+        self.name_servers: list[subprocess.Popen[bytes]] = []
 
     def __enter__(self) -> "LabWitness":
         with contextlib.ExitStack() as cleanup:
@@ -58,12 +68,43 @@ class LabWitness:
         machine = json.loads(Path(f"/run/relevo-lab/{self.lab.name}/{node}.machine").read_bytes())
         return Path(f"/proc/{machine['init']}/root{name}")
 
-    def add(self, check_interval: int, late_claim: bool = True) -> None:
+    def start_name_servers(self) -> None:
+        """Runs two name servers beside the store. The nodes use them with the resolver's default timeouts."""
+        network = self.store.network
+        in_namespace = ["ip", "netns", "exec", str(network.namespace)]
+        for address in NAME_SERVERS:
+            subprocess.run([*in_namespace, "ip", "address", "add", f"{address}/32", "dev", "lo"], check=True)
+            server = subprocess.Popen([*in_namespace, str(shutil.which("dnsmasq", path=SEARCH_PATH)), "--keep-in-foreground", "--conf-file=/dev/null",
+                                       "--pid-file=", "--no-resolv", "--no-hosts", "--bind-interfaces", f"--listen-address={address}",
+                                       "--local=/#/", f"--host-record={STORE_NAME},{network.address}"])
+            self.cleanup.callback(server.wait)
+            self.cleanup.callback(server.kill)
+            self.name_servers.append(server)
+        for node in self.lab.nodes():
+            for address in NAME_SERVERS:
+                self.path(node, "/etc/resolv.conf").write_text(f"nameserver {address}\n")
+                wait_until(f"{address} answers {node}", partial(self.lab.sh, node, "getent", "hosts", STORE_NAME, check=False))
+            self.path(node, "/etc/resolv.conf").write_text("".join(f"nameserver {address}\n" for address in NAME_SERVERS))
+
+    @contextlib.contextmanager
+    def without_first_name_server(self) -> Iterator[None]:
+        """The server is paused, so that a query gets neither an answer nor a refusal."""
+        self.name_servers[0].send_signal(signal.SIGSTOP)
+        try:
+            yield
+        finally:
+            self.name_servers[0].send_signal(signal.SIGCONT)
+
+    def add(self, check_interval: int, late_claim: bool = True, by_name: bool = False) -> None:
         """Edits cluster.conf, because `relevo quorum witness add` tests the store for more than 10 s."""
+        url = self.proxy.url
+        if by_name:
+            self.start_name_servers()
+            url = url.replace(self.store.network.address, STORE_NAME)
         for node in self.lab.nodes():
             self.path(node, CREDENTIALS).touch(0o600)
             self.path(node, CREDENTIALS).write_text(self.store.credentials())
-        device = ["device {", "model: witness", "witness {", "type: s3", f"location: {self.proxy.url}", f"region: {REGION}", "id: lab",
+        device = ["device {", "model: witness", "witness {", "type: s3", f"location: {url}", f"region: {REGION}", "id: lab",
                   f"late_claim: {'yes' if late_claim else 'no'}", f"check_interval: {check_interval * 1000}", "}", "}"]
         file = self.path("nodo1", "/etc/relevo/cluster.conf")
         file.write_text(file.read_text().replace("two_node: 1", "\n".join(device)))

@@ -1,7 +1,8 @@
 """Injects random faults into real clusters and checks each cluster after every round. A seed repeats a run.
 
 A cluster is named by its number of nodes and these letters: a for an arbiter, b for a witness in a bucket, f for power
-fencing, s for storage fencing, w for watchdog fencing, and one d for each SBD disk.
+fencing, s for storage fencing, w for watchdog fencing, and one d for each SBD disk. With t, a cluster gets
+only the faults of takeovers.py. Its watchdog is then the level after a power device, and its witness has a host name.
 The rounds are divided among the clusters. The nodes run systemd with the packaged units.
 """
 import argparse
@@ -29,6 +30,7 @@ from lab_witness import LabWitness, need_witness
 from labkit import main
 from outages import outages_for
 from stalled_disk import StallableDisk, need_stallable_disk
+from takeovers import takeovers_for
 from testhosts import need_systemd
 from watchdog_cluster import WatchdogCluster
 from witness_faults import STORE_FAULTS, STORE_OUTAGES
@@ -38,6 +40,8 @@ GRACE = 5  # seconds after a fault within which a host that could not act has le
 # A cluster that is listed twice gets twice as many rounds. Half of all rounds have two nodes with fencing.
 WITHOUT_FENCING, WITH_FENCING, WITH_WATCHDOG = "3,2a,5,2", "2f,3f,2af,5f,2f,3s,2af,2f,2af", "2wd,3w,2aw,5w,2wd,3wddd,2aw"
 WITH_WITNESS = "2bw,2bf,2bw,2bw"
+WITH_TAKEOVERS = "2tf,2btw,2twd,2atw,2btf,2tf,2btw,2atf,3tw"
+LETTERS = "abtfswd"
 
 
 class Round:
@@ -207,16 +211,17 @@ def has_fencing(kind: str) -> bool:
 
 
 def make_cluster(kind: str, options: argparse.Namespace) -> Cluster | FencedCluster:
-    nodes, arbiter = int(kind.rstrip("abfswd")), "a" in kind
+    nodes, arbiter = int(kind.rstrip(LETTERS)), "a" in kind
     systemd, timeout = not options.supervisor, options.slowest + 20
     if not has_fencing(kind):
         return Cluster(nodes, arbiter, systemd)
     cluster = (WatchdogCluster(nodes, arbiter, kind.count("d"), timeout, systemd) if "w" in kind
                else FencedCluster(nodes, arbiter, kind.endswith("s"), timeout, systemd))
     cluster.long_outages = min(1, LONG_OUTAGES * options.slow / 100)
+    cluster.has_takeover_faults, cluster.must_power_on = "t" in kind, True
     if "b" in kind:
         cluster.witness = LabWitness(cluster.lab)
-    if options.stalls:
+    if options.stalls and "t" not in kind:
         cluster.disk = StallableDisk(cluster.lab, cluster.nodes[0])
     return cluster
 
@@ -231,7 +236,7 @@ def run_round(cluster: Cluster | FencedCluster, kind: str, number: int, options:
             cluster, random.Random(f"{options.seed}/{number}"), options.only.split(",") if options.only else [],
             fencing_faults.Slowness(options.slow, options.slowest))
         calls = cluster.device.calls[calls_before:]
-        counted, needless = ("watchdog resets", "resets of healthy nodes") if "w" in kind else ("fence calls", "needless fences")
+        counted, needless = ("watchdog resets", "resets of healthy nodes") if "w" in kind and "t" not in kind else ("fence calls", "needless fences")
         totals.update({"live migrations": len(cluster.trace(began, "migrate_from")), counted: len(calls), needless: sum(bool(call.problem) for call in calls),
                        "decisions of a person": sum(line.endswith("as the status says") for line in story),
                        "second copies": sum(problem.startswith("ACTIVE TWICE") for problem in problems)})
@@ -303,6 +308,8 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--watchdog", dest="clusters", action="store_const", const=WITH_WATCHDOG,
                         help="use only the clusters with watchdog fencing")
     parser.add_argument("--witness", dest="clusters", action="store_const", const=WITH_WITNESS, help="use clusters with a witness, which need MinIO")
+    parser.add_argument("--takeovers", dest="clusters", action="store_const", const=WITH_TAKEOVERS,
+                        help="use clusters with standby nodes, slow and dead BMCs, and a failing name server, which need MinIO and dnsmasq")
     parser.add_argument("--supervisor", action="store_true", help="run the daemons under the built-in supervisor instead of systemd")
     parser.add_argument("--no-stalls", dest="stalls", action="store_false", help="never stall a state directory, which needs loop devices")
     parser.add_argument("--jobs", type=int, default=min(8, 2 * len(os.sched_getaffinity(0))),
@@ -316,18 +323,23 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--keep", default="", metavar="FOLDER", help="save the logs of failed rounds here")
     options = parser.parse_args()
     options.kinds = options.clusters.split(",")
-    if any("b" in kind and kind not in WITH_WITNESS.split(",") for kind in options.kinds):
+    if any("b" in kind and kind.replace("t", "") not in WITH_WITNESS.split(",") for kind in options.kinds):
         parser.error("a witness needs two nodes with fencing: use 2bw or 2bf")
+    if any("t" in kind and not kind.endswith("f") and "w" not in kind for kind in options.kinds):
+        parser.error("the takeover faults need power or watchdog fencing: use a cluster such as 2tf or 2twd")
     if options.only:
         def knows_faults(kind: str) -> bool:
+            if "t" in kind:
+                return set(options.only.split(",")) <= {fault.__name__ for fault in takeovers_for("w" in kind, "b" in kind)}
             disk_faults = fencing_faults.DISK_FAULTS if "d" in kind else []
-            outages = outages_for(int(kind.rstrip("abfswd")), kind.endswith("f"), options.stalls)
+            outages = outages_for(int(kind.rstrip(LETTERS)), kind.endswith("f"), options.stalls)
             outages += STORE_FAULTS + STORE_OUTAGES if "b" in kind else []
             faults = fencing_faults.FAULTS + administrator.COMMANDS + disk_faults + outages if has_fencing(kind) else unfenced_faults(options)
             return set(options.only.split(",")) <= {fault.__name__ for fault in faults}
         options.kinds = list(filter(knows_faults, options.kinds))
         if not options.kinds:
-            parser.error(f"none of the clusters has the faults '{options.only}': see faults.py, fencing_faults.py, outages.py and administrator.py")
+            parser.error(f"none of the clusters has the faults '{options.only}': see faults.py, fencing_faults.py, outages.py, "
+                         "takeovers.py and administrator.py")
     return options
 
 
@@ -335,10 +347,10 @@ def test() -> None:
     options = parse_options()
     if not options.supervisor:
         need_systemd()
-    if options.stalls and any(map(has_fencing, options.kinds)):
+    if options.stalls and any(has_fencing(kind) and "t" not in kind for kind in options.kinds):
         need_stallable_disk()
     if "b" in options.clusters:
-        need_witness()
+        need_witness(by_name=any("b" in kind and "t" in kind for kind in options.kinds))
     options.keep = options.keep or tempfile.mkdtemp(prefix="relevo-chaos-")
     print(f"seed {options.seed}", flush=True)
     labs = max(len(options.kinds), options.jobs)

@@ -1,6 +1,7 @@
 """A slow and unreliable fence device for a lab. It runs in the test, and agents/fence_chaos talks to it over a socket.
 
 The device sees every call, so it also judges whether the target deserved the fence.
+`off` and `on` are separate actions, and `reboot` does one after the other. A killed call keeps the effect that it has had.
 """
 import contextlib
 import os
@@ -22,6 +23,15 @@ class Behavior:
     until_action: float = 0
     until_answer: float = 0
     failure: str = ""  # "before" or "after" the action, or "hang"
+
+
+@dataclass
+class Defects:
+    """What is wrong with the power device of one node. Times are in seconds."""
+    off_time: float = 0
+    on_time: float = 0
+    refuses_on: bool = False
+    is_dead: bool = False  # every call hangs until the defect ends, as with a BMC without power
 
 
 @dataclass
@@ -52,6 +62,8 @@ class FenceDevice:
         self.miswired_node = ""  # for this node, the first level controls an unused machine that is off
         self.has_fallback = True
         self.verifies_power_on = False  # "on" and "reboot" fail if the host stays off
+        self.defects: dict[str, Defects] = {}  # by target
+        self.switched_off_at: dict[str, float] = {}  # the hosts that a call has switched off, and no call has switched on
         self.closed = False
         for node in hosts.nodes if storage else []:
             open(self.no_key_file(node), "w").close()
@@ -97,6 +109,21 @@ class FenceDevice:
         finally:
             self.note_fault(f"the device of {node} is repaired")
             self.miswired_node, self.has_fallback = "", True
+
+    @contextlib.contextmanager
+    def defective(self, node: str, defects: Defects) -> Iterator[None]:
+        """The end is not noted as a fault, because it does not excuse a node that stays off."""
+        self.note_fault(f"the device of {node} has {defects}")
+        self.defects[node] = defects
+        try:
+            yield
+        finally:
+            del self.defects[node]
+            self.history.append((now(), f"the device of {node} is repaired"))
+
+    def left_off(self) -> list[str]:
+        """Returns the hosts that the cluster must still switch on. A later fault can lose the rest of a reboot."""
+        return [node for node, at in list(self.switched_off_at.items()) if at > self.last_fault_at and not self.hosts.has_power(node)]
 
     def busy_time(self, since: float) -> float:
         """Returns for how many seconds the device has worked on calls that ended after a time."""
@@ -157,13 +184,23 @@ class FenceDevice:
         # A hung device recovers when the test changes its behavior.
         while behavior.failure == "hang" and self.next_behavior is source and agent_survives(0.2):
             pass
-        if not agent_survives(behavior.until_action) or behavior.failure in ("before", "hang"):
+        defects = self.defects.get(target, Defects())
+        while defects.is_dead and target in self.defects and agent_survives(0.2):
+            pass
+        switching_time = defects.off_time if is_fence else defects.on_time if action == "on" else 0
+        if defects.is_dead or not agent_survives(behavior.until_action + switching_time) or behavior.failure in ("before", "hang"):
             return EXIT_FAILED
+        is_slow_reboot = action == "reboot" and defects.on_time > 0 and caller != target
         with self.hosts.power_lock:
             # Of two nodes that fence each other, the first one wins.
             if self.closed or not self.hosts.is_up(caller):
                 return EXIT_FAILED
-            result = self.operate_storage(caller, action, target) if self.storage else self.operate_power(action, target)
+            result = (self.operate_storage(caller, action, target) if self.storage
+                      else self.operate_power("off" if is_slow_reboot else action, target))
+        if is_slow_reboot and agent_survives(defects.on_time):
+            with self.hosts.power_lock:
+                if not self.closed:
+                    self.operate_power("on", target)
         self.history.append((now(), f"the device has done {action} {target}: exit code {result}"))
         if not agent_survives(behavior.until_answer) or behavior.failure == "after":
             return EXIT_FAILED
@@ -184,8 +221,13 @@ class FenceDevice:
         if action == "status":
             return EXIT_OK if self.hosts.has_power(target) else EXIT_STATUS_OFF
         if action in ("off", "reboot"):
+            if self.hosts.has_power(target):
+                self.switched_off_at[target] = now()
             self.hosts.power_off(target)
         if action in ("on", "reboot"):
+            self.switched_off_at.pop(target, None)
+            if self.defects.get(target, Defects()).refuses_on:
+                return EXIT_OK if action == "reboot" else EXIT_FAILED  # as with real agents, a reboot succeeds once the host is off
             self.hosts.power_on(target)
             if self.verifies_power_on and not self.hosts.has_power(target):
                 return EXIT_FAILED

@@ -68,6 +68,8 @@ class FencedCluster:
         self.shared = f"{self.provider}/.shared"
         self.cleanup = contextlib.ExitStack()
         self.min_nodes = 2
+        self.has_takeover_faults = False  # the rounds come from takeovers.py
+        self.must_power_on = False  # every fence is a reboot, so repair_hosts() leaves the hosts that it has switched off to the cluster
         self.restarted: list[str] = []  # the nodes that this round has stopped cleanly
         self.undo: list[Callable[[], bool]] = []  # each ends a temporary setting of this round, and says if that worked
 
@@ -86,6 +88,10 @@ class FencedCluster:
     @property
     def has_power_device(self) -> bool:
         return not self.lab.watchdog and not self.storage
+
+    @property
+    def has_device_before_watchdog(self) -> bool:
+        return bool(self.lab.watchdog) and self.has_takeover_faults
 
     def set_up(self) -> None:
         os.makedirs(self.shared)
@@ -106,7 +112,7 @@ class FencedCluster:
             self.cleanup.callback(arbiter.terminate)
         if self.witness:
             # A periodic check would repair a restored store at a time that the faults do not know.
-            self.cleanup.enter_context(self.witness).add(check_interval=3600)
+            self.cleanup.enter_context(self.witness).add(check_interval=3600, by_name=self.has_takeover_faults)
         self.install_fence_agent("fence_chaos", "storage" if self.storage else "power")
         self.configure()
         if problems := self.settle():
@@ -233,7 +239,7 @@ class FencedCluster:
     def repair_hosts(self) -> None:
         """Does what an administrator would: powers hosts on, and reboots those that storage fencing has cut off."""
         for node in self.nodes:
-            if node in self.device.active:
+            if node in self.device.active or (self.must_power_on and node in self.device.left_off()):
                 continue
             was_cut_off = self.device.key_removed_at.get(node, 0) > self.hosts.booted_at[node]
             # A node that had rebooted before its key was removed is unfenced by the cluster, and needs no other reboot.
@@ -255,7 +261,8 @@ class FencedCluster:
                 elif not (problem := self.placement_problem()):
                     return list(self.changes.lost(self.cib, acknowledged))
             time.sleep(0.2)
-        return [f"not settled within {limit:.0f} s: {problem}"]
+        left_off = self.device.left_off() if self.must_power_on else []
+        return [*(f"LEFT OFF: a fence has switched {node} off, and not on again" for node in left_off), f"not settled within {limit:.0f} s: {problem}"]
 
     def safety_problems(self, since: float) -> list[str]:
         """Returns second copies and unjustified fences since a time, and bad log lines since the last call."""

@@ -22,6 +22,7 @@ from fencing_round import MANAGER, MEMBERSHIP, Fault, Round
 from lab_hosts import full_name, now
 from outages import OUTAGES, outages_for
 from recovery import distrusted_devices
+from takeovers import takeovers_of
 from witness_faults import STORE_FAULTS, STORE_OUTAGES
 
 
@@ -271,6 +272,8 @@ DISK_FAULTS: list[Fault] = [disk_loss, disk_loss_and_partition]
 
 
 def choose_faults(rng: random.Random, only: list[str], cluster: FencedCluster) -> list[Fault]:
+    if cluster.has_takeover_faults:
+        return [rng.choice([fault for fault in takeovers_of(cluster) if not only or fault.__name__ in only])]
     has_disks, outages = cluster.lab.disks > 0, outages_for(len(cluster.nodes), cluster.has_power_device, cluster.disk is not None)
     of_store = STORE_FAULTS + STORE_OUTAGES if cluster.witness else []
     if only:
@@ -319,7 +322,7 @@ def run_round(cluster: FencedCluster, rng: random.Random, only: list[str], slown
     faults, began, problems = choose_faults(rng, only, cluster), now(), []
     cluster.set_fence_delay(rng.choice(["0s", "0s", "0s", "2s"]))
     problems += cluster.settle()
-    if faults[0] in OUTAGES + STORE_OUTAGES:
+    if faults[0] in OUTAGES + STORE_OUTAGES or cluster.has_takeover_faults:
         slow_time = draw_timing(cluster, rng, Slowness(0, slowness.longest), failure_rate=0)
     else:
         slow_time = draw_timing(cluster, rng, slowness, failure_rate=0.15)

@@ -1,4 +1,4 @@
-"""A lab cluster that is fenced only by its watchdogs, with or without SBD disks. Every reset is judged."""
+"""A lab cluster that is fenced by its watchdogs, with or without SBD disks. Every reset is judged."""
 import json
 import threading
 import time
@@ -33,7 +33,7 @@ class SelfResettingHosts(Hosts):
 
 
 class WatchdogCluster(FencedCluster):
-    """The fence device is not configured. It only keeps the timeline, and the resets as its list of calls."""
+    """The fence device is configured only for the takeover faults. It keeps the timeline, and has the resets in its list of calls."""
 
     hosts: SelfResettingHosts
 
@@ -54,6 +54,12 @@ class WatchdogCluster(FencedCluster):
         if devices:
             self.pcs("stonith", "sbd", "device", "setup", *devices, "watchdog-timeout=3", "msgwait-timeout=6", "--yes")
         self.pcs("stonith", "sbd", "enable", *(devices or ["SBD_WATCHDOG_TIMEOUT=3"]))
+        if self.has_device_before_watchdog:
+            super().configure_fencing()
+            levels = "".join(f'<fencing-level id="level-{index}" target-pattern="nodo.*" index="{index}" devices="{device}"/>'
+                             for index, device in ((1, "fence"), (2, "watchdog")))
+            answer = self.hosts.modify(self.nodes[0], "configuration", f"<fencing-topology>{levels}</fencing-topology>")
+            assert "error" not in answer, f"cannot add the fencing levels: {answer}"
         stopped = threading.Event()
         watcher = threading.Thread(target=self.watch_resets, args=(stopped,), daemon=True)
         watcher.start()
@@ -61,7 +67,9 @@ class WatchdogCluster(FencedCluster):
         self.cleanup.callback(stopped.set)
 
     def set_fence_delay(self, delay: str) -> None:
-        """Does nothing, because only a device can have a delay."""
+        """Only a device can have a delay."""
+        if self.has_device_before_watchdog:
+            super().set_fence_delay(delay)
 
     def watch_resets(self, stopped: threading.Event) -> None:
         while not stopped.wait(0.05):
