@@ -31,14 +31,15 @@ GROUPS = [
     [
         Step("chaos.no_fencing", f"{CHAOS} --clusters 3,2a,5,2 --jobs 2 --rounds 20 --seed {{seed}}"),
         Step("chaos.supervisor", f"{CHAOS} --supervisor --clusters 3,2a,2,2f,3f,2wd --jobs 3 --rounds 30 --seed {{seed}}"),
-        *(Step(f"chaos.{kind}", f"{CHAOS} --{kind} --jobs 4 --rounds 40 --seed {{seed}}") for kind in ("fencing", "watchdog", "witness")),
+        *(Step(f"chaos.{kind}", f"{CHAOS} --{kind} --jobs 4 --rounds 40 --seed {{seed}}") for kind in ("fencing", "watchdog", "witness", "takeovers")),
         Step("chaos.long_outages", f"{CHAOS} --clusters 2f,2af,3f --only device_outage --slow 100 --jobs 5 --rounds 5 --seed {{seed}}"),
         Step("chaos.addresses", f"{SYSTEM}/chaos/addresses.py 14 {{seed}}"),
         Step("witness.faulty_store", f"{SYSTEM}/witness/failover.py faulty_store --runs 3 --seed {{seed}}"),
         Step("forecast.labs", f"{SYSTEM}/forecast/compare.py --pairs 16 --seed {{seed}}"),
     ],
     [
-        *(Step(simulation_name(kind), f"{{build}}/tests/relevo_sim_cluster {kind} --first --hours 20 {{seed}}", IDLE_TIME) for kind in LAST_SIMULATED_SEED),
+        *(Step(simulation_name(kind), f"{{build}}/tests/relevo_sim_cluster {kind} --first --hours 20 {{seed}}", IDLE_TIME)
+          for kind in (*LAST_SIMULATED_SEED, "--takeovers")),
         Step("simulation.forecasts", "{build}/tests/relevo_sim_cluster --forecasts --first {seed} {last_seed}", IDLE_TIME),
         Step("plans.mutations", f"{{build}}/tests/check_plans {CORPUS}/scheduler/xml {CORPUS}/scheduler-3.0/xml --mutations 500 --seed {{seed}}",
              IDLE_TIME, needs=(CORPUS,)),

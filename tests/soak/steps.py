@@ -43,6 +43,7 @@ REGULAR_STEPS = [
     Step("plans.differential", "unshare --net python3 tests/scheduler/crm_simulate/differential.py --binary {build}/bin/compat/crm_simulate", 1),
     *(Step(simulation_name(kind), f"{{build}}/tests/relevo_sim_cluster {kind} --long --jobs 2 1 {last}", IDLE_TIME)
       for kind, last in LAST_SIMULATED_SEED.items()),
+    Step("simulation.takeovers", "{build}/tests/relevo_sim_cluster --takeovers --long --jobs 2 1 32", IDLE_TIME),
     Step("simulation.forecasts", "{build}/tests/relevo_sim_cluster --forecasts --jobs 2 101 500", IDLE_TIME),
 
     Step("chaos", f"{CHAOS} --supervisor --clusters 3,2a,2,2f,3f,2wd --jobs 2 --rounds 18 --seed 1", 1),
@@ -50,6 +51,7 @@ REGULAR_STEPS = [
     Step("chaos.fencing", f"{CHAOS} --fencing --jobs 5 --rounds 27 --seed 3", 2),
     Step("chaos.watchdog", f"{CHAOS} --watchdog --jobs 5 --rounds 21 --seed 4", 2),
     Step("chaos.witness", f"{CHAOS} --witness --jobs 4 --rounds 24 --seed 5", 2),
+    Step("chaos.takeovers", f"{CHAOS} --clusters 2tf,2btw,2twd --jobs 3 --rounds 12 --seed 7", 1),
     Step("chaos.long_outages", f"{CHAOS} --clusters 2f,2af,3f --only device_outage --slow 100 --jobs 3 --rounds 3 --seed 6", BUSY_LAB),
     Step("chaos.addresses", f"{SYSTEM}/chaos/addresses.py 7 1", BUSY_LAB),
     Step("vip.provider_outage", f"{SYSTEM}/vip/routed.py outage", QUIET_LAB),
