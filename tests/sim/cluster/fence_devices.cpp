@@ -177,7 +177,6 @@ int World::switch_on(Host& target, bool& power_switch) {
   if (target.power_device.refuses_on) {
     log("the device cannot switch {} on", target.name);
     count("refused power-ons");
-    target.switched_off_at_fault.reset();  // the agent reports a successful reboot
     return exit_failed;
   }
   set_switch(target, power_switch, true);

@@ -7,8 +7,9 @@
 namespace relevo::sim {
 namespace {
 
-/// Covers a fence call that hangs, its repetitions, and the level that follows.
-constexpr Duration takeover_limit = 8min;
+/// Covers the grace period, the fence delay, a watchdog level and the starts. It is shorter than a call to a dead board
+/// and than the slowest power-on, so the takeover must wait for neither.
+constexpr Duration takeover_limit = 60s;
 /// Covers a call that began during the faults, the pause before its repetition, and that repetition.
 constexpr Duration power_on_limit = 5min;
 
@@ -70,7 +71,8 @@ void World::standby_episode() {
     run_step({"require survival", serving.id.value, time});
   } else {
     run_step({"long isolation", idle.id.value});
-    run_step({.action = "wait", .time = time});
+    // With a quorum device, the vote decides the split, and the simulated device does not know of a standby.
+    run_step({scenario_.arbiter && nodes_.size() == 2 ? "wait" : "require survival", serving.id.value, time});
   }
 }
 

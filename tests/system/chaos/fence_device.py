@@ -225,9 +225,9 @@ class FenceDevice:
                 self.switched_off_at[target] = now()
             self.hosts.power_off(target)
         if action in ("on", "reboot"):
-            self.switched_off_at.pop(target, None)
             if self.defects.get(target, Defects()).refuses_on:
                 return EXIT_OK if action == "reboot" else EXIT_FAILED  # as with real agents, a reboot succeeds once the host is off
+            self.switched_off_at.pop(target, None)
             self.hosts.power_on(target)
             if self.verifies_power_on and not self.hosts.has_power(target):
                 return EXIT_FAILED

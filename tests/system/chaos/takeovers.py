@@ -16,7 +16,6 @@ from recovery import await_services
 from witness_faults import witness_of
 
 RACE_DELAY = 3  # seconds for which the fence of the preferred node waits
-DEVICE_LIMIT = 150.0  # seconds in which a call to a dead device times out
 
 
 def prefer_any_node(r: Round) -> None:
@@ -46,8 +45,8 @@ def surviving(r: Round, node: str) -> Iterator[None]:
 
 def split_with_standby(r: Round) -> None:
     """The split lasts until one side has fenced the other."""
-    idle = r.node()
-    with in_standby(r, idle), r.hosts.silent(r.nodes):
+    idle, serving = r.rng.sample(r.nodes, 2)
+    with in_standby(r, idle), surviving(r, serving), r.hosts.silent(r.nodes):
         began, boots = now(), dict(r.hosts.booted_at)
         r.record(f"{idle} is cut off")
         r.cluster.lab.lab("partition", isolating(r.cluster, idle))
@@ -80,7 +79,7 @@ def power_loss_with_bmc(r: Round) -> None:
     began = now()
     with surviving(r, survivor), r.cluster.device.defective(victim, Defects(is_dead=True)), without_power(r, victim):
         time.sleep(1)  # a node that runs all services appears to have recovered until it has noticed the loss
-        await_services(r.cluster, [victim], began, limit=RECOVERY_LIMIT + 2 * DEVICE_LIMIT)
+        await_services(r.cluster, [victim], began)
 
 
 def slow_bmc(r: Round) -> None:
@@ -92,22 +91,18 @@ def slow_bmc(r: Round) -> None:
     began = now()
     with surviving(r, survivor), r.cluster.device.defective(victim, defects), hanging(r, victim):
         time.sleep(1)
-        await_services(r.cluster, [victim], began, limit=RECOVERY_LIMIT + defects.off_time + defects.on_time)
+        await_services(r.cluster, [victim], began, limit=RECOVERY_LIMIT + defects.off_time)
         r.wait(0, 10)
 
 
 def name_server_fails_with_node(r: Round) -> None:
     """The first name server stops answering together with a node, as if that node were its host."""
-    victim = r.node()
+    victim, survivor = r.rng.sample(r.nodes, 2)
     began = now()
     r.record("the first name server fails")
-    r.cluster.store_fault_ends = float("inf")
-    try:
-        with witness_of(r).without_first_name_server(), r.rng.choice([without_power, hanging])(r, victim):
-            time.sleep(1)
-            await_services(r.cluster, [victim], began, limit=2 * RECOVERY_LIMIT)
-    finally:
-        r.cluster.store_fault_ends = now()
+    with surviving(r, survivor), witness_of(r).without_first_name_server(), r.rng.choice([without_power, hanging])(r, victim):
+        time.sleep(1)
+        await_services(r.cluster, [victim], began)
 
 
 def takeovers_for(has_watchdog: bool, has_witness: bool) -> list[Fault]:
