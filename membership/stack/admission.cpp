@@ -33,7 +33,8 @@ std::uint64_t admission_limit(std::uint64_t reserved, bool is_disk_failing, cons
   if (!is_disk_failing) return reserved;
   // A node that stays outside must not run resources beside this one. A peer that was only cut off may have quorum.
   // Its numbers are close to this node's, so it either fits below the limit or makes this node leave.
-  const bool stays = peers_need_quorum && is_needed_for_quorum(view, self) && view.ring.seq + 2 * last_numbers < reserved;
+  const bool stays =
+      peers_need_quorum && is_needed_for_quorum(view, self) && view.ring.seq + 2 * last_numbers < reserved;
   return stays ? reserved + totem::ring_seq_headroom - last_numbers : UINT64_MAX;
 }
 
@@ -41,8 +42,8 @@ void Stack::Impl::drive_admission(Instant now) {
   if (!reservation || phase != Phase::running) return;
   // During a membership change, the quorum is not known yet. The last decision stays until it is.
   if (told_admission_limit && reservation->is_failing && !is_ring_complete()) return;
-  const auto limit =
-      admission_limit(reservation->limit, reservation->is_failing, quorum.view(), self, manager_report.peers_need_quorum);
+  const auto limit = admission_limit(reservation->limit, reservation->is_failing, quorum.view(), self,
+                                     manager_report.peers_need_quorum);
   if (std::exchange(told_admission_limit, limit) != limit) take(ring.step(totem::Reserved{limit}, now));
 }
 

@@ -66,7 +66,8 @@ UserMessage failure_cause(const OperationResult& result) {
 bool delay_decides_race(const JobRequest& request, const Parameters& parameters) {
   const auto base = option(parameters, "pcmk_delay_base");
   const bool is_per_node = !base.empty() && !parse_duration(base);
-  return request.is_race_decided || request.delay.count() != 0 || is_per_node || time_option(parameters, "pcmk_delay_max", {}).count() > 0;
+  return request.is_race_decided || request.delay.count() != 0 || is_per_node ||
+         time_option(parameters, "pcmk_delay_max", {}).count() > 0;
 }
 
 /// Removes `node` from the nodes that may run the device.
@@ -138,8 +139,8 @@ void Job::plan_fence(const Level& level) {
     const bool has_own_action =
         !level[d].runners.empty() && model::agent_action(level[d].runners.front().parameters, "reboot") != "reboot";
     const bool only_off = reboots && level[d].unfences && !has_own_action;
-    steps_.push_back({d, off_then_on || only_off ? "off" : request_.action, false,
-                      defers_power_on_ && level.size() == 1});
+    steps_.push_back(
+        {d, off_then_on || only_off ? "off" : request_.action, false, defers_power_on_ && level.size() == 1});
   }
   if (defers_power_on_) return;
   // The target is fenced once all devices are off. A failure to switch it on again therefore does not fail the level.
@@ -286,7 +287,8 @@ milliseconds Job::timeout_of(const Parameters& parameters, const std::string& ta
   auto timeout = request_.timeout;
   if (request_.purpose == Purpose::check_power) timeout = std::min<milliseconds>(timeout, power_check_timeout);
   // An `off` or `on` in place of a reboot gets the reboot's time unless it has its own.
-  const bool replaces_reboot = request_.action == "reboot" && (task == "off" || (task == "on" && !request_.outlets.empty()));
+  const bool replaces_reboot =
+      request_.action == "reboot" && (task == "off" || (task == "on" && !request_.outlets.empty()));
   if (replaces_reboot) timeout = time_option(parameters, "pcmk_reboot_timeout", timeout);
   return time_option(parameters, "pcmk_" + task + "_timeout", timeout);
 }
@@ -449,7 +451,8 @@ std::vector<Call> Job::on_failure(const UserMessage& reason, Instant now) {
   const auto& device = levels_.front()[step.device];
   const auto& parameters = device.runners.front().parameters;
   // All attempts of a step share one timeout.
-  if (++failures_ < attempts_of(parameters, step.task, step.begins_reboot) && now + retry_pause + shortest_attempt <= step_ends_) {
+  if (++failures_ < attempts_of(parameters, step.task, step.begins_reboot) &&
+      now + retry_pause + shortest_attempt <= step_ends_) {
     call_at_ = now + retry_pause;
     return {};
   }
@@ -547,7 +550,9 @@ std::vector<Call> Job::withdraw(Instant now) {
 
 std::optional<Instant> Job::next_deadline() const {
   auto next = claim_ ? claim_due_ : run_ ? std::optional(run_->deadline) : call_at_;
-  const auto overlap_due = overlap_.run ? std::optional(overlap_.run->deadline) : claim_ ? std::nullopt : overlap_.begins;
+  const auto overlap_due = overlap_.run ? std::optional(overlap_.run->deadline)
+                           : claim_     ? std::nullopt
+                                        : overlap_.begins;
   if (overlap_due) next = std::min(next.value_or(*overlap_due), *overlap_due);
   return next;
 }

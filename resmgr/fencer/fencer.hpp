@@ -155,7 +155,7 @@ class Job {
   struct Step {
     std::size_t device = 0;  ///< an index into the level
     std::string task;
-    bool may_fail = false;  ///< true for an `on` that restores power; its failure does not abort the level
+    bool may_fail = false;       ///< true for an `on` that restores power; its failure does not abort the level
     bool begins_reboot = false;  ///< an `off` in place of `reboot`, which the executor may refuse
   };
   /// An outstanding call.
@@ -251,11 +251,11 @@ class Job {
   std::vector<std::string> outlets_;  ///< see Outcome::outlets
   bool defers_power_on_ = false;      ///< the current level ends with its `off`, although the action is a reboot
   bool is_level_refuted_ = false;     ///< the target was heard after that `off`, which the remaining steps undo
-  std::optional<Instant> call_at_;  ///< when the next call is due, during a delay or the pause before a retry
-  int calls_ = 0;                   ///< the number of calls that the job has issued
-  int failures_ = 0;                ///< the failed attempts of the current step
-  bool list_failed_ = false;        ///< the current `status` replaces a `list` that failed
-  bool level_failed_ = false;       ///< a step of the current level that may fail has failed
+  std::optional<Instant> call_at_;    ///< when the next call is due, during a delay or the pause before a retry
+  int calls_ = 0;                     ///< the number of calls that the job has issued
+  int failures_ = 0;                  ///< the failed attempts of the current step
+  bool list_failed_ = false;          ///< the current `status` replaces a `list` that failed
+  bool level_failed_ = false;         ///< a step of the current level that may fail has failed
   bool has_sent_fence_call_ = false;
   bool has_cut_off_storage_ = false;
   bool is_withdrawn_ = false;

@@ -57,18 +57,19 @@ NodeFencing node_fencing(const Cluster& cluster, const cib::Document& cib, const
   if (!cib::bool_option(cib, "stonith-enabled")) return node;
   const WallTime now{std::time(nullptr)};
   const fencer::FenceTarget target{name, false, cluster.live->members};
-  const bool uses_device = std::ranges::any_of(fencer::fencing_levels_for(cib, target, now).levels, [](const auto& level) {
-    return !std::ranges::all_of(level, &fencer::Device::self_fencing);
-  });
+  const bool uses_device =
+      std::ranges::any_of(fencer::fencing_levels_for(cib, target, now).levels,
+                          [](const auto& level) { return !std::ranges::all_of(level, &fencer::Device::self_fencing); });
   if (state.fence_wait) {
     const auto& totem = cluster.config.totem;
-    node.takeover = fencer::takeover_time(
-        cib, target,
-        {.until_fence = config::detection_time(totem) + totem.failure_grace.after_detection + cib::duration_option(cib, "relevo-guard-time"),
-         .wait = std::max(*state.fence_wait, cib::least_watchdog_wait(cib, state.timeout)),
-         .has_disks = state.disks > 0,
-         .disk_delay = cluster.config.quorum.two_node ? state.timeout : 0s},
-        now);
+    node.takeover =
+        fencer::takeover_time(cib, target,
+                              {.until_fence = config::detection_time(totem) + totem.failure_grace.after_detection +
+                                              cib::duration_option(cib, "relevo-guard-time"),
+                               .wait = std::max(*state.fence_wait, cib::least_watchdog_wait(cib, state.timeout)),
+                               .has_disks = state.disks > 0,
+                               .disk_delay = cluster.config.quorum.two_node ? state.timeout : 0s},
+                              now);
   }
   std::vector<std::string> methods;
   if (uses_device) methods.emplace_back("device");

@@ -81,9 +81,9 @@ class Fencing {
   struct Task {
     FenceJob job;
     std::string target, action;
-    bool reported = false;   ///< its outcome was sent
+    bool reported = false;         ///< its outcome was sent
     bool has_handed_over = false;  ///< take_power_cuts() has returned its outlets
-    bool suspended = false;  ///< the partition lost the right to fence while the job ran
+    bool suspended = false;        ///< the partition lost the right to fence while the job ran
   };
   [[nodiscard]] bool is_responsible(const Replica& replica, const FenceEntry& entry) const;
   Task& begin(const Replica& replica, const JobContext& context, const FenceEntry& entry, Instant now, WallTime wall);

@@ -81,7 +81,8 @@ bool PowerRestorer::advance(Duty& duty, const Replica& replica, const JobContext
   const bool must_try = duty.awaits_first_attempt();
   if (!must_try && replica.is_in_ring(cut.node)) return false;
   if (!std::exchange(duty.is_recorded, true))
-    out.attributes.push_back({name, duty_attribute(), cut.outlets.empty() ? std::string(any_outlet) : join(cut.outlets, ",")});
+    out.attributes.push_back(
+        {name, duty_attribute(), cut.outlets.empty() ? std::string(any_outlet) : join(cut.outlets, ",")});
   // Without quorum, another partition may be fencing the node. The first attempt only does what a `reboot` would have.
   if (!must_try && !replica.may_fence()) return true;
   if (!duty.job && now >= duty.next_attempt) {

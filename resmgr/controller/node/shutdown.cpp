@@ -111,7 +111,9 @@ bool is_in_sync_round(const NodeView& node) {
 }
 
 /// Returns whether the cluster can still probe this node, or complete a migration to it.
-bool can_be_probed(const ShutdownFacts& facts) { return (facts.can_hand_over && facts.has_quorum) || facts.awaits_sync; }
+bool can_be_probed(const ShutdownFacts& facts) {
+  return (facts.can_hand_over && facts.has_quorum) || facts.awaits_sync;
+}
 }  // namespace
 
 Shutdown::DcProgress Shutdown::follow_dc(bool can_hand_over, const NodeView& node, Turn& turn) {
@@ -196,7 +198,8 @@ void Shutdown::advance(Conditions conditions, const NodeView& node, ResourceStop
   RELEVO_ASSERT(!is_ready || history.actives_without_entries().empty(),
                 "rule P8: the node leaves with an active resource that its history does not show");
   if (is_ready && conditions.awaits_withdrawal) turn.say(Level::warning, msg::event::withdrawal_timed_out());
-  const bool has_given_up = node.has_to_stop() && stopper.has_finished_attempts(max_stop_attempts) && history.is_quiet();
+  const bool has_given_up =
+      node.has_to_stop() && stopper.has_finished_attempts(max_stop_attempts) && history.is_quiet();
   const bool timed_out = turn.now > *began_ + replica.option("shutdown-escalation");
   if (is_ready || has_given_up || timed_out) finish(timed_out, node, turn);
 }

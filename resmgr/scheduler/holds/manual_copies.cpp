@@ -26,9 +26,9 @@ void hold_beside_copy(const std::string& unit, const std::string& node, Plan& pl
   };
   std::set<std::string> services;
   for (const Action& action : plan.actions)
-    if (const auto& resource = resource_at(plan, action.resource);
-        starts_elsewhere(action) && model::agent_class(resource.standard).uses_systemd &&
-        model::full_unit_name(resource.type) == unit)
+    if (const auto& resource = resource_at(plan, action.resource); starts_elsewhere(action) &&
+                                                                   model::agent_class(resource.standard).uses_systemd &&
+                                                                   model::full_unit_name(resource.type) == unit)
       services.insert(outermost_name(resource));
   for (Action& action : plan.actions)
     if (starts_elsewhere(action) && services.contains(outermost_name(plan.resources[action.resource])))

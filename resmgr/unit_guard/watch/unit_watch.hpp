@@ -27,7 +27,7 @@ class UnitWatch {
     std::string notice;               ///< the value of cib::unit_notice; empty if there is nothing to report
     std::vector<std::string> copies;  ///< the units that run without the cluster's knowledge and without an override
     std::vector<std::string> manual_copies;  ///< the same with an override
-    std::optional<Instant> due;       ///< when the next finding will have lasted long enough
+    std::optional<Instant> due;              ///< when the next finding will have lasted long enough
   };
   /// Judges the facts by main unit.
   [[nodiscard]] Output step(const std::map<std::string, UnitFacts>& units, Instant now);

@@ -97,10 +97,10 @@ TEST_CASE("first proof: the watchdog begins after all delays and one short try o
 }
 
 TEST_CASE("first proof: crash dumps, storage levels and tests keep their order") {
-  const auto devices = device("a") + device("kdump") + device("s", "", "provides=unfencing") +
-                       device("sbd", "crashdump=true");
-  for (const auto& levels : {Ids{"a", "kdump", "watchdog"}, Ids{"kdump", "watchdog"}, Ids{"a", "s", "watchdog"},
-                             Ids{"a", "sbd"}}) {
+  const auto devices =
+      device("a") + device("kdump") + device("s", "", "provides=unfencing") + device("sbd", "crashdump=true");
+  for (const auto& levels :
+       {Ids{"a", "kdump", "watchdog"}, Ids{"kdump", "watchdog"}, Ids{"a", "s", "watchdog"}, Ids{"a", "sbd"}}) {
     Carrier carrier(with_levels(devices, levels), restored_reboot());
     CHECK(time_of_watchdog_call(carrier) >= 60s);
   }
