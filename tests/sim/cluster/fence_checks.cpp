@@ -13,6 +13,8 @@ namespace {
 constexpr Duration reaction_time = 250ms;
 /// This many successful fences of one node, without a new fault between them, are a fence loop.
 constexpr int fence_loop_length = 3;
+/// After a device's success, the cluster can need this long to compare it with the signs of life.
+constexpr Duration confirmation_time = 6s;
 
 }  // namespace
 
@@ -70,7 +72,10 @@ void World::check_fence_call(const Host& caller, const AgentRun& run) {
     violation(Check::healthy_node_fenced, call + " first, although only that node has a carrier");
   // A node that fences itself after a failed stop cannot know that another partition has cut it off from the storage.
   const bool cannot_know = &caller == &target && target.key_removed_since_boot;
-  if (target.evidence.fenced_at_fault == faults_ && !cannot_know)
+  // Rule P15: the watchdog level may begin while the success of the power level is unconfirmed. Both are one fence.
+  const bool overlaps = scenario_.fencing == Fencing::watchdog_levels && !run.is_fence_agent &&
+                        now_ < target.evidence.fenced_at + confirmation_time;
+  if (target.evidence.fenced_at_fault == faults_ && !cannot_know && !overlaps)
     violation(Check::double_fence, call + ", which was fenced successfully and has not rejoined");
   if (const auto cause = harmless_fault_ + planned_work_; !cause.empty())
     violation(Check::healthy_node_fenced, fmt::format("{} after {}", call, cause));
