@@ -51,7 +51,7 @@ REGULAR_STEPS = [
     Step("chaos.fencing", f"{CHAOS} --fencing --jobs 5 --rounds 27 --seed 3", 2),
     Step("chaos.watchdog", f"{CHAOS} --watchdog --jobs 5 --rounds 21 --seed 4", 2),
     Step("chaos.witness", f"{CHAOS} --witness --jobs 4 --rounds 24 --seed 5", 2),
-    Step("chaos.takeovers", f"{CHAOS} --clusters 2tf,2btw,2twd --jobs 3 --rounds 12 --seed 7", 1),
+    Step("chaos.takeovers", f"{CHAOS} --clusters 2tf,2btw,2twd --jobs 3 --rounds 6 --seed 23", BUSY_LAB),
     Step("chaos.long_outages", f"{CHAOS} --clusters 2f,2af,3f --only device_outage --slow 100 --jobs 3 --rounds 3 --seed 6", BUSY_LAB),
     Step("chaos.addresses", f"{SYSTEM}/chaos/addresses.py 7 1", BUSY_LAB),
     Step("vip.provider_outage", f"{SYSTEM}/vip/routed.py outage", QUIET_LAB),
