@@ -49,6 +49,7 @@ void FenceJob::on_result(const OpResult& message, Instant now) {
   if (result.operation.transition_key != key_) return;
   const bool becomes_reboot = result.status == model::OpStatus::not_supported &&
                               executor::has_purpose(result.operation, model::call_purpose::begin_reboot);
+  if (becomes_reboot) std::erase(begun_reboots_, result.operation.resource);
   if (executor::is_off_or_reboot(result.operation) && result.status != model::OpStatus::cancelled && !becomes_reboot) {
     const bool succeeded = result.status == model::OpStatus::done && result.rc == model::ocf_ok;
     (succeeded ? has_fenced_ : has_failed_call_) = true;
@@ -82,8 +83,13 @@ void FenceJob::send_again() {
 void FenceJob::send(std::vector<Message>& messages, WallTime wall) {
   // An outdated job has no overlap, so this call replaces all that were running.
   if (is_about_to_fence() && !job_.has_partial_success()) is_outdated_ = false;
-  for (auto& [call, sent] : calls_)
-    if (!std::exchange(sent, true)) messages.emplace_back(OpRequest{call.node, wall, call.operation});
+  for (auto& [call, sent] : calls_) {
+    if (std::exchange(sent, true)) continue;
+    messages.emplace_back(OpRequest{call.node, wall, call.operation});
+    if (executor::has_purpose(call.operation, model::call_purpose::begin_reboot) &&
+        std::ranges::count(begun_reboots_, call.operation.resource) == 0)
+      begun_reboots_.push_back(call.operation.resource);
+  }
 }
 
 bool FenceJob::is_about_to_fence() const {

@@ -64,6 +64,9 @@ class FenceJob {
   [[nodiscard]] bool has_fenced() const { return has_fenced_; }
   /// Returns whether any `off` or `reboot` has failed. A canceled call does not count.
   [[nodiscard]] bool has_failed_call() const { return has_failed_call_; }
+  /// Returns the devices that have been given an `off` in place of a `reboot`.
+  [[nodiscard]] const std::vector<std::string>& begun_reboots() const { return begun_reboots_; }
+  [[nodiscard]] NodeId target() const { return target_; }
   /// Returns the result, or nothing while the job is running.
   [[nodiscard]] const std::optional<fencer::Outcome>& outcome() const { return job_.outcome(); }
   [[nodiscard]] std::optional<Instant> next_deadline() const;
@@ -80,6 +83,7 @@ class FenceJob {
   bool is_test_ = false;  ///< see fencer::JobRequest::tests_devices
   fencer::Job job_;
   std::vector<QueuedCall> calls_;  ///< the calls that have not been ordered yet
+  std::vector<std::string> begun_reboots_;
   bool has_fenced_ = false, has_failed_call_ = false, is_outdated_ = false;
 };
 

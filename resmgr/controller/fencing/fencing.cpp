@@ -80,8 +80,10 @@ std::vector<Message> Fencing::perform(const Replica& replica, const JobContext& 
   std::erase_if(tasks_, [&](const auto& task) {
     const auto* entry = replica.fences().find(task.first);
     // After a merge, the number can belong to another fence. The outcome of this job would prove nothing about that.
-    return entry == nullptr || entry->record.target != task.second.target ||
-           entry->record.action != task.second.action || !is_responsible(replica, *entry);
+    const bool is_lost =
+        entry == nullptr || entry->record.target != task.second.target || entry->record.action != task.second.action;
+    if (is_lost) interrupt(task.first, task.second);
+    return is_lost || !is_responsible(replica, *entry);
   });
   if (!replica.may_fence()) {
     // A partition without the right to fence sends nothing, or a minority could power off the majority.
@@ -154,13 +156,28 @@ void Fencing::advance(Task& task, const FenceEntry& entry, bool is_target_member
   }
 }
 
+void Fencing::interrupt(std::uint64_t number, const Task& task) {
+  const auto& job = task.job;
+  if (task.has_handed_over || job.begun_reboots().empty()) return;
+  interrupted_reboots_.push_back(
+      {.node = job.target(), .fence = number, .outlets = job.begun_reboots(), .origin = PowerCut::Origin::dropped_job});
+}
+
+void Fencing::on_cluster_lost(Instant now) {
+  if (can_minority_act_ && !tasks_.empty()) ++generation_;
+  for (const auto& [number, task] : tasks_) interrupt(number, task);
+  tasks_.clear();
+  unfencing_calls_.on_cluster_lost(now);
+}
+
 std::vector<PowerCut> Fencing::take_power_cuts(const Replica& replica) {
-  std::vector<PowerCut> cuts;
+  auto cuts = std::exchange(interrupted_reboots_, {});
   for (auto& [number, task] : tasks_) {
     const auto& outcome = task.job.outcome();
     const auto node = replica.node_of(task.target);
     if (outcome && !outcome->outlets.empty() && node && !std::exchange(task.has_handed_over, true))
-      cuts.push_back({*node, number, outcome->outlets, !outcome->self_fenced});
+      cuts.push_back({*node, number, outcome->outlets,
+                      outcome->self_fenced ? PowerCut::Origin::watchdog_fence : PowerCut::Origin::power_fence});
   }
   return cuts;
 }

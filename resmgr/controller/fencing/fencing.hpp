@@ -66,11 +66,7 @@ class Fencing {
   /// Returns whether a job has sent a call to fence its target, even if that call has not been ordered yet.
   [[nodiscard]] bool has_sent_fence_call() const;
   /// Drops all jobs, and counts the unfencing calls as interrupted. The entries stay pending in the replicated state.
-  void on_cluster_lost(Instant now) {
-    if (can_minority_act_ && !tasks_.empty()) ++generation_;
-    tasks_.clear();
-    unfencing_calls_.on_cluster_lost(now);
-  }
+  void on_cluster_lost(Instant now);
   /// Returns the unfencing calls for which a fence may have to wait.
   [[nodiscard]] UnfencingCalls& unfencing_calls() { return unfencing_calls_; }
   [[nodiscard]] const UnfencingCalls& unfencing_calls() const { return unfencing_calls_; }
@@ -87,6 +83,8 @@ class Fencing {
   };
   [[nodiscard]] bool is_responsible(const Replica& replica, const FenceEntry& entry) const;
   Task& begin(const Replica& replica, const JobContext& context, const FenceEntry& entry, Instant now, WallTime wall);
+  /// Notes the reboot that a job has begun, before the job is dropped without an outcome.
+  void interrupt(std::uint64_t number, const Task& task);
   void advance(Task& task, const FenceEntry& entry, bool is_target_member, Instant now, WallTime wall,
                std::vector<Message>& messages) const;
 
@@ -99,6 +97,7 @@ class Fencing {
   std::chrono::seconds self_fencing_timeout_{0}, disk_delay_{0};
   Instant resume_at_;                    ///< an interrupted fence makes no fencing call before this
   std::map<std::uint64_t, Task> tasks_;  ///< by entry number
+  std::vector<PowerCut> interrupted_reboots_;
   UnfencingCalls unfencing_calls_;
 };
 

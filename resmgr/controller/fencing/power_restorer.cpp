@@ -77,6 +77,9 @@ bool PowerRestorer::advance(Duty& duty, const Replica& replica, const JobContext
   const auto name = replica.name_of(cut.node);
   // An `on` must not counteract a later fence, or an administrator who has confirmed that the node is off.
   if (const auto* newest = replica.fences().newest(name); newest != nullptr && newest->number > cut.fence) return false;
+  // The cluster repeats an interrupted fence if it can, and that fence has its own `on`.
+  if (cut.origin == PowerCut::Origin::dropped_job && replica.may_fence() && replica.fences().is_pending(name))
+    return false;
   // The first attempt runs even for a node that is back, because that may have a second power supply.
   const bool must_try = duty.awaits_first_attempt();
   if (!must_try && replica.is_in_ring(cut.node)) return false;
@@ -92,7 +95,7 @@ bool PowerRestorer::advance(Duty& duty, const Replica& replica, const JobContext
     }
     fencer::JobRequest job_request{name, "reboot", {}, {}, wall, fencer::Purpose::restore_power};
     job_request.outlets = cut.outlets;
-    if (!cut.is_confirmed && duty.attempts == 0) {
+    if (cut.origin != PowerCut::Origin::power_fence && duty.attempts == 0) {
       job_request.delay = wait_for_late_off;
       duty.late_off_ends = now + replica.option("stonith-timeout");
     }

@@ -14,10 +14,15 @@ namespace relevo::controller {
 
 /// A node that a reboot has left off.
 struct PowerCut {
+  enum class Origin {
+    power_fence,     ///< the node is known to be off
+    watchdog_fence,  ///< the agent was killed, so its `off` may still take effect
+    dropped_job,     ///< the fence has no outcome, and its agent may still run
+  };
   NodeId node;
   std::uint64_t fence = 0;           ///< the number of its entry
   std::vector<std::string> outlets;  ///< see fencer::JobRequest::outlets; empty if the node was found off
-  bool is_confirmed = true;          ///< false if the watchdog has fenced the node, so an `off` may still take effect
+  Origin origin = Origin::power_fence;
 };
 
 /// Returns whether the cluster or the node is in maintenance mode. An administrator may then be working on it.

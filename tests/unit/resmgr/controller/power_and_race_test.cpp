@@ -88,6 +88,22 @@ TEST_CASE("a node that has lost quorum during its fence still switches the targe
   CHECK(cluster.holders("S3").empty());
 }
 
+TEST_CASE("a node whose membership daemon restarts during its fence still switches the target on") {
+  RecoveryCluster cluster;
+  cluster.lose_peer();
+  cluster.pass(5s);
+  REQUIRE(cluster.fence_calls.size() == 1);
+  cluster.input(1, MembershipLost{});
+  cluster.nodes[1].view.clear();
+  cluster.nodes[1].waits_for_all = true;
+  cluster.reconnect(1);
+  cluster.connect({{1}});
+  cluster.answer_fence_of("n2");
+  cluster.pass(1min);
+  CHECK(cluster.count("on n2 by n1") == 1);
+  CHECK(cluster.holders("S2").empty());
+}
+
 TEST_CASE("the node with fewer reasons to yield wins a split, and the preferred one wins a tie") {
   const auto preferred = GENERATE(1U, 2U);
   const auto in_standby = GENERATE(0U, 1U, 2U);
