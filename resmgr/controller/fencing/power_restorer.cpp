@@ -1,4 +1,4 @@
-// Runs one job for each attempt, and keeps the record and the warning in the attributes of the fenced node.
+// Runs one job for each attempt, and keeps the duty and the warning in node attributes.
 #include "resmgr/controller/fencing/power_restorer.hpp"
 
 #include <fmt/format.h>
@@ -21,6 +21,8 @@ constexpr std::string_view any_outlet = "*";
 
 /// The attribute is private, because it must cause no plan during the recovery.
 std::string duty_attribute() { return attributes::private_name("relevo-power-on"); }
+/// The copy on the node that has the duty. The only member loses all other attributes when its process restarts.
+std::string own_duty_attribute(NodeId fenced) { return fmt::format("{}-{}", duty_attribute(), fenced); }
 
 /// The pause grows from 2 s to about a minute, because a device may be away for days.
 Duration pause_after_failures(int failures) {
@@ -43,13 +45,15 @@ void PowerRestorer::begin(PowerCut cut) {
 
 void PowerRestorer::adopt(const Replica& replica) {
   for (const auto& [node, name] : replica.names()) {
-    if (duties_.contains(node) || replica.fencer_of(name) != self_ || replica.fences().is_pending(name)) continue;
-    const auto outlets = attributes::transient(replica.cib(), replica.uuid_of(node), duty_attribute());
+    if (duties_.contains(node) || replica.fences().is_pending(name)) continue;
+    auto outlets = attributes::transient(replica.cib(), replica.uuid_of(self_.node), own_duty_attribute(node));
+    if (!outlets && replica.fencer_of(name) == self_)
+      outlets = attributes::transient(replica.cib(), replica.uuid_of(node), duty_attribute());
     if (!outlets) continue;
     const auto* fence = replica.fences().newest(name);
     PowerCut cut{node, fence != nullptr ? fence->number : 0, split(*outlets, ',')};
     std::erase(cut.outlets, any_outlet);
-    duties_.emplace(node, Duty{std::move(cut), false, true});
+    duties_.emplace(node, Duty{std::move(cut), false});
   }
 }
 
@@ -63,9 +67,12 @@ PowerRestorer::Output PowerRestorer::perform(const Replica& replica, const JobCo
       ++duty;
       continue;
     }
-    if (is_node && duty->second.is_recorded)
-      for (const auto& attribute : {duty_attribute(), std::string(cib::power_on_notice)})
-        out.attributes.push_back({replica.name_of(duty->first), attribute, std::nullopt});
+    if (duty->second.is_recorded || !duty->second.is_own) {
+      out.attributes.push_back({replica.name_of(self_.node), own_duty_attribute(duty->first), std::nullopt});
+      if (is_node)
+        for (const auto& attribute : {duty_attribute(), std::string(cib::power_on_notice)})
+          out.attributes.push_back({replica.name_of(duty->first), attribute, std::nullopt});
+    }
     duty = duties_.erase(duty);
   }
   return out;
@@ -83,9 +90,11 @@ bool PowerRestorer::advance(Duty& duty, const Replica& replica, const JobContext
   // The first attempt runs even for a node that is back, because that may have a second power supply.
   const bool must_try = duty.awaits_first_attempt();
   if (!must_try && replica.is_in_ring(cut.node)) return false;
-  if (!std::exchange(duty.is_recorded, true))
-    out.attributes.push_back(
-        {name, duty_attribute(), cut.outlets.empty() ? std::string(any_outlet) : join(cut.outlets, ",")});
+  if (!std::exchange(duty.is_recorded, true)) {
+    const auto outlets = cut.outlets.empty() ? std::string(any_outlet) : join(cut.outlets, ",");
+    out.attributes.push_back({name, duty_attribute(), outlets});
+    out.attributes.push_back({replica.name_of(self_.node), own_duty_attribute(cut.node), outlets});
+  }
   // Without quorum, another partition may be fencing the node. The first attempt only does what a `reboot` would have.
   if (!must_try && !replica.may_fence()) return true;
   if (!duty.job && now >= duty.next_attempt) {

@@ -30,7 +30,7 @@ struct PowerCut {
 
 /// Repeats the `on` until it succeeds, the node is back, or a later fence or confirmation replaces the duty.
 ///
-/// The duty is also a transient attribute of the fenced node. Another member or a restarted process continues from it.
+/// Transient attributes record the duty. Another member or a restarted process continues from them.
 class PowerRestorer {
  public:
   struct Output {

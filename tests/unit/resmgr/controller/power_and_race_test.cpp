@@ -53,6 +53,13 @@ TEST_CASE("a service is recovered while the power-on fails, which is shown and r
     cluster.pass(5min);
     CHECK(cluster.count("on n2") == attempts + 1);
   }
+  SECTION("also by the next process of the only member") {
+    cluster.unfencing_fails_on = 0;
+    cluster.restart_process(1);
+    cluster.pass(5min);
+    CHECK(cluster.count("on n2") == attempts + 1);
+    CHECK_FALSE(cluster.shows(1, "relevo-power-on"));
+  }
   SECTION("until an administrator confirms that the node is off") {
     cluster.submit(1, RecoveryCluster::confirmation("n2"));
     cluster.pass(5min);
