@@ -17,3 +17,8 @@ add_fencing_safety_test(pending_fences --only running_agent slow_device reaction
 add_fencing_safety_test(settings)
 add_fencing_safety_test(short_disturbances --only pause-0.5s pause-2s switch-2s flapping-1s)
 add_fencing_safety_test(slow_ring)
+
+# Splits and device faults in each arrangement of two nodes.
+foreach(arrangement IN ITEMS device disk device_and_disk arbiter device_and_witness)
+  relevo_system_test(fencing.first_proof.${arrangement} first_proof.py --only ${arrangement})
+endforeach()
