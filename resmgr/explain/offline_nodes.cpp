@@ -3,6 +3,7 @@
 
 #include "common/message/codes/verify.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/cib/node_membership.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
 namespace relevo::explain {
@@ -10,9 +11,7 @@ namespace relevo::explain {
 bool has_offline_node(const cib::Document& document) {
   for (const auto& node : document.section("nodes").children("node")) {
     const auto state = xml::child(document.section("status"), "node_state", xml::attribute_or(node, "id"));
-    // Pacemaker 3 writes the time at which the controller joined, and 0 for `offline`.
-    const auto controller = xml::attribute_or(state, "crmd", "offline");
-    if (controller == "offline" || controller == "0") return true;
+    if (!cib::read_membership(state).has_controller) return true;
   }
   return false;
 }

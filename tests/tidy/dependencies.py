@@ -171,7 +171,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     # A status query proves something only if it is built like the executor's fence calls.
     "cli/diagnosis/doctor": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol", "cli/hostd/client",
                    "cli/plans/service", "resmgr/assignment/hook", "resmgr/executor/fence_agent.hpp", "resmgr/executor/outcome.hpp"],
-    "cli/plans/fencing": [*SCHEDULER, "resmgr/edit", "resmgr/doctor", "resmgr/forecast"],
+    "cli/plans/fencing": [*SCHEDULER, "resmgr/edit", "resmgr/doctor", "resmgr/explain", "resmgr/forecast"],
     "cli/plans/service": [*SCHEDULER, "resmgr/edit", "resmgr/edit/vip", "resmgr/forecast", "resmgr/procedure", "resmgr/takeover",
                     "resmgr/doctor", "resmgr/unit_guard", "resmgr/temporary", "cli/hostd/protocol"],
     "cli/diagnosis/trial/plan": [*SCHEDULER, "resmgr/edit", "resmgr/doctor", "resmgr/takeover", "cli/hostd/protocol", "cli/plans/service"],

@@ -146,7 +146,8 @@ void World::send_to_membership(Host& host, controller::Output& output) {
     });
   if (output.ping)
     on_process(host, between(1ms, 5ms), [this, &host] {
-      if (bus_.at(host.id).up) feed(host, controller::PingAnswered{});
+      // The answer shares its socket with the events, so it follows those that are already queued.
+      bus_.tell_client(host.id, controller::PingAnswered{});
     });
   if (output.join) bus_.send(host.id, Join{client});
   for (auto& message : output.multicasts)

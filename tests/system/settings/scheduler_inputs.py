@@ -25,12 +25,14 @@ STATUS_ELEMENTS = {
     "distrust.cpp": {"state": "node_state"},
     "start_backoff.cpp": {"state": "node_state"},
     "holds.cpp": {"state": "node_state"},
+    "manual_copies.cpp": {"state": "node_state"},
     "node_membership.cpp": {"node_state": "node_state"},
 }
 # Expressions that denote an element of the configuration. "*" stands for all others in the file.
 CONFIGURATION_ELEMENTS = {
     "read_nodes.cpp": {"node", "c.element"},
     "absent_nodes.cpp": {"pair"},
+    "manual_copies.cpp": {"pair"},
     "distrust.cpp": {"element", "pair", "primitive"},
     "evaluated.cpp": {"primitive", "resource"},
     "levels.cpp": {"level", "node"},

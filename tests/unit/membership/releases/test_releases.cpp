@@ -248,8 +248,8 @@ TEST_CASE("releases: fields that a newer release appends to a message are ignore
     if (!message.ends) continue;
     INFO(name);
     auto newer = message.written;
-    // A report now has an optional flag there. It is set only by the value 1, and later fields follow it.
-    if (name == "arbiter report") newer.push_back(0);
+    // A report now has two optional flags there. Each is set only by the value 1, and later fields follow them.
+    if (name == "arbiter report") newer.resize(newer.size() + 2);
     for (std::uint8_t more = 1; more <= 5; ++more) {
       newer.push_back(more);
       const auto read = message.read(newer);
