@@ -46,8 +46,11 @@ def startable(pending: list[Step], running: list[Step], processors: float) -> li
 
 
 def in_start_order(steps: list[Step], seconds: Mapping[str, float]) -> list[Step]:
-    """Puts large and long steps first, so that small ones fill the gaps. Steps with inputs come last, because they can take hours."""
-    return sorted(steps, key=lambda step: (bool(step.inputs), -step.processors, -seconds.get(step.name, 0)))
+    """Puts the steps that need several processors first, and then the long ones, so that short ones fill the gaps.
+
+    Steps with inputs come last, because they can take hours.
+    """
+    return sorted(steps, key=lambda step: (bool(step.inputs), -max(step.processors, 1), -seconds.get(step.name, 0)))
 
 
 def scheduled_seconds(steps: list[Step], seconds: Mapping[str, float], processors: float) -> float:
