@@ -21,6 +21,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import threading
 from collections.abc import Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -156,7 +157,7 @@ def mypy_checks(files: list[str]) -> Iterator[Check]:
     """Checks each directory alone, because test directories have modules with the same names."""
     for directory in sorted({os.path.dirname(name) for name in files}):
         imported = sorted(str(path) for base in {directory, "tests/support"} for path in Path(base).glob("*.py"))
-        yield Check("mypy", ["--config-file=tests/tidy/mypy.ini", f"--cache-dir={CACHE}/mypy",
+        yield Check("mypy", ["--config-file=tests/tidy/mypy.ini", "--cache-dir", "OWN_CACHE",
                              *(name for name in files if os.path.dirname(name) == directory)], ["tests/tidy/mypy.ini", *imported])
 
 
@@ -169,7 +170,9 @@ def run(check: Check) -> tuple[str, str]:
     with tempfile.NamedTemporaryFile("w", suffix=".cpp") as unit:
         unit.write(check.unit)
         unit.flush()
-        command = [program(check.tool), *(unit.name if word == "UNIT" else word for word in check.arguments)]
+        # mypy crashes if another run writes to its cache, so each thread has its own.
+        paths = {"UNIT": unit.name, "OWN_CACHE": str(CACHE / threading.current_thread().name)}
+        command = [program(check.tool), *(paths.get(word, word) for word in check.arguments)]
         done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace", check=False)
     if done.returncode != 0:
         return "failed", done.stdout or f"{check.tool} exited with {done.returncode}\n"
@@ -204,7 +207,7 @@ def main() -> int:
     }
     CACHE.mkdir(parents=True, exist_ok=True)
     failed = False
-    with ThreadPoolExecutor(options.jobs) as pool:
+    with ThreadPoolExecutor(options.jobs, thread_name_prefix="worker") as pool:
         for tool in options.only or PROGRAMS:
             outcomes = []
             for outcome, findings in pool.map(run, checks[tool]):

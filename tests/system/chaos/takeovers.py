@@ -3,6 +3,7 @@
 As in outages.py, each fault has the cluster to itself, and lasts until the services have returned.
 """
 import contextlib
+import json
 import time
 from collections.abc import Iterator
 
@@ -43,16 +44,24 @@ def surviving(r: Round, node: str) -> Iterator[None]:
     assert not callers, f"WRONG WINNER: {callers[0]} fenced {node}, which could run the services"
 
 
+def counts_as_fenced(r: Round, node: str, observer: str) -> bool:
+    status = json.loads(r.cluster.attempt(observer, "relevo", "status", "--json").stdout or "{}")
+    return any(one["name"] == full_name(node) and not one["online"] and not one["unclean"] for one in status.get("nodes", []))
+
+
 def split_with_standby(r: Round) -> None:
     """The split lasts until one side has fenced the other."""
+    def is_decided() -> bool:
+        # A watchdog does not reset a node that runs nothing, so a fence can end without a reboot.
+        return r.hosts.booted_at != boots or counts_as_fenced(r, idle, serving)
     idle, serving = r.rng.sample(r.nodes, 2)
     with in_standby(r, idle), surviving(r, serving), r.hosts.silent(r.nodes):
         began, boots = now(), dict(r.hosts.booted_at)
         r.record(f"{idle} is cut off")
         r.cluster.lab.lab("partition", isolating(r.cluster, idle))
         try:
-            r.wait_for(lambda: r.hosts.booted_at != boots, RECOVERY_LIMIT)
-            assert r.hosts.booted_at != boots, f"no node was fenced within {now() - began:.0f} s of the split"
+            r.wait_for(is_decided, RECOVERY_LIMIT)
+            assert is_decided(), f"no node was fenced within {now() - began:.0f} s of the split"
             r.wait(0, GRACE)
         finally:
             r.record("the network is repaired")
