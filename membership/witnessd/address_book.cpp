@@ -103,6 +103,7 @@ struct AddressBook::State {
   struct Host {
     Addresses addresses;
     Addresses proven;  ///< the last one that has worked. It stays, because a name server can give a wrong answer
+    Addresses listed;  ///< by the last lookup that has succeeded
     bool is_looking_up = false;
     UserMessage error;  ///< of the last lookup that has ended
   };
@@ -147,7 +148,10 @@ Result<Addresses> AddressBook::resolve(const std::string& host, Deadline deadlin
       const auto found = state->lookup(host);
       const std::lock_guard own_lock(state->mutex);
       auto& result = state->hosts[host];
-      if (found && !found->empty()) result.addresses = in_order_of(result.addresses, *found);
+      if (found && !found->empty()) {
+        result.listed = *found;
+        result.addresses = in_order_of(result.addresses, *found);
+      }
       for (const auto& address : result.proven)
         if (!contains(result.addresses, address)) result.addresses.push_back(address);
       result.error = found ? UserMessage() : found.error().reason;
@@ -181,8 +185,10 @@ void AddressBook::on_request(const std::string& host, const std::string& address
 void AddressBook::on_success(const std::string& host, const std::string& address) {
   const std::lock_guard lock(state_->mutex);
   auto& entry = state_->hosts[host];
-  std::ranges::stable_partition(entry.addresses, [&](const std::string& one) { return one == address; });
   if (contains(entry.addresses, address)) entry.proven = {address};
+  // An unlisted address is only a fallback. Otherwise this node would never follow a store that has moved.
+  if (entry.listed.empty() || contains(entry.listed, address))
+    std::ranges::stable_partition(entry.addresses, [&](const std::string& one) { return one == address; });
 }
 
 }  // namespace relevo::witness

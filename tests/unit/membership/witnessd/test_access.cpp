@@ -64,6 +64,14 @@ TEST_CASE_METHOD(SlowNames, "A wrong answer of a name server does not replace th
   CHECK(book.connect("store", alive.port, in(5s)).value().address == "127.0.0.1");
 }
 
+TEST_CASE_METHOD(SlowNames, "A listed address comes before an old one that still works") {
+  book.restore("store", {"127.0.0.1"});
+  answer(Addresses{"127.0.0.9"});
+  for (const auto end = in(5s); book.resolve("store", end).value().size() == 1;) REQUIRE(in(0s) < end);
+  book.on_success("store", "127.0.0.1");
+  CHECK(book.known("store") == Addresses{"127.0.0.9", "127.0.0.1"});
+}
+
 TEST_CASE_METHOD(SlowNames, "Without a known address, the error names the name server") {
   CHECK(book.connect("store", 1, in(20ms)).error().reason == msg::witness_store::lookup_unanswered("store"));
   answer(Addresses{"127.0.0.1"});
