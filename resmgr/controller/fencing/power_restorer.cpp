@@ -43,12 +43,15 @@ void PowerRestorer::begin(PowerCut cut) {
   duties_.insert_or_assign(node, Duty{std::move(cut)});
 }
 
-void PowerRestorer::adopt(const Replica& replica) {
+void PowerRestorer::adopt(const Replica& replica, Output& out) {
   for (const auto& [node, name] : replica.names()) {
     if (duties_.contains(node) || replica.fences().is_pending(name)) continue;
     auto outlets = attributes::transient(replica.cib(), replica.uuid_of(self_.node), own_duty_attribute(node));
-    if (!outlets && replica.fencer_of(name) == self_)
-      outlets = attributes::transient(replica.cib(), replica.uuid_of(node), duty_attribute());
+    if (replica.fencer_of(name) != self_) {
+      if (outlets) out.attributes.push_back({replica.name_of(self_.node), own_duty_attribute(node), std::nullopt});
+      continue;
+    }
+    if (!outlets) outlets = attributes::transient(replica.cib(), replica.uuid_of(node), duty_attribute());
     if (!outlets) continue;
     const auto* fence = replica.fences().newest(name);
     PowerCut cut{node, fence != nullptr ? fence->number : 0, split(*outlets, ',')};
@@ -60,7 +63,7 @@ void PowerRestorer::adopt(const Replica& replica) {
 PowerRestorer::Output PowerRestorer::perform(const Replica& replica, const JobContext& context, Instant now,
                                              WallTime wall) {
   Output out;
-  if (std::exchange(may_have_new_duties_, false)) adopt(replica);
+  if (std::exchange(may_have_new_duties_, false)) adopt(replica, out);
   for (auto duty = duties_.begin(); duty != duties_.end();) {
     const bool is_node = replica.names().contains(duty->first);
     if (is_node && advance(duty->second, replica, context, now, wall, out)) {
@@ -83,7 +86,9 @@ bool PowerRestorer::advance(Duty& duty, const Replica& replica, const JobContext
   const auto& cut = duty.cut;
   const auto name = replica.name_of(cut.node);
   // An `on` must not counteract a later fence, or an administrator who has confirmed that the node is off.
-  if (const auto* newest = replica.fences().newest(name); newest != nullptr && newest->number > cut.fence) return false;
+  // A confirmation can take the number of a pending fence, so its action is checked too.
+  const auto* newest = replica.fences().newest(name);
+  if (newest != nullptr && (newest->number > cut.fence || newest->record.action == "off")) return false;
   // The cluster repeats an interrupted fence if it can, and that fence has its own `on`.
   if (cut.origin == PowerCut::Origin::dropped_job && replica.may_fence() && replica.fences().is_pending(name))
     return false;
@@ -96,7 +101,8 @@ bool PowerRestorer::advance(Duty& duty, const Replica& replica, const JobContext
     out.attributes.push_back({replica.name_of(self_.node), own_duty_attribute(cut.node), outlets});
   }
   // Without quorum, another partition may be fencing the node. The first attempt only does what a `reboot` would have.
-  if (!must_try && !replica.may_fence()) return true;
+  // With two nodes there is no such partition, and the quorum may return only with the node.
+  if (!must_try && !replica.may_fence() && !replica.quorum().two_node) return true;
   if (!duty.job && now >= duty.next_attempt) {
     if ((duty.attempts > 0 || !duty.is_own) && is_in_maintenance(replica, cut.node, wall)) {
       duty.next_attempt = now + pause_after_failures(duty.failures + 1);

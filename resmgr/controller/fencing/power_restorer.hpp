@@ -70,7 +70,7 @@ class PowerRestorer {
     [[nodiscard]] bool awaits_first_attempt() const { return is_own && attempts == 0 && !cut.outlets.empty(); }
   };
   /// Takes on the recorded duties for which this node has become responsible.
-  void adopt(const Replica& replica);
+  void adopt(const Replica& replica, Output& out);
   /// Returns false when the duty has ended.
   bool advance(Duty& duty, const Replica& replica, const JobContext& context, Instant now, WallTime wall, Output& out);
 

@@ -79,6 +79,25 @@ TEST_CASE("another member continues the power-on of a resource manager that has 
   CHECK(cluster.count("on n3") == 2);
 }
 
+TEST_CASE("a restarted resource manager drops its power-on if the node was confirmed off meanwhile") {
+  TestCluster cluster(5);
+  cluster.unfencing_fails_on = 1;
+  cluster.unfencing_hangs_on = 2;
+  cluster.disconnect(5);
+  cluster.connect({{1, 2, 3, 4}});
+  cluster.pass(5s);
+  cluster.answer_fence_of("n5");
+  cluster.pass(3s);
+  REQUIRE(cluster.count("on n5 by n1") > 0);
+  cluster.disconnect(1);
+  cluster.ask(2, RecoveryCluster::confirmation("n5"));
+  cluster.pass(100ms);
+  const auto attempts = cluster.count("on n5");
+  cluster.restart_process(1);
+  cluster.pass(1min);
+  CHECK(cluster.count("on n5") == attempts);
+}
+
 TEST_CASE("a node that has lost quorum during its fence still switches the target on") {
   TestCluster cluster(3);
   cluster.disconnect(3);
@@ -105,9 +124,14 @@ TEST_CASE("a node whose membership daemon restarts during its fence still switch
   cluster.nodes[1].waits_for_all = true;
   cluster.reconnect(1);
   cluster.connect({{1}});
+  cluster.unfencing_fails_on = 1;
   cluster.answer_fence_of("n2");
-  cluster.pass(1min);
-  CHECK(cluster.count("on n2 by n1") == 1);
+  cluster.pass(2min);
+  const auto failed_attempts = cluster.count("on n2 by n1");
+  CHECK(failed_attempts > 0);
+  cluster.unfencing_fails_on = 0;
+  cluster.pass(5min);
+  CHECK(cluster.count("on n2 by n1") == failed_attempts + 1);
   CHECK(cluster.holders("S2").empty());
 }
 
