@@ -97,10 +97,20 @@ void World::power_device_episode() {
 }
 
 void World::require_takeover(const Host& lost) {
-  const auto end = now_ + takeover_limit + lost.power_device.off_time;
+  // A promote waits for a running monitor, and one that began before this episode can take 100 s.
+  const auto runs_earlier_monitor = [&lost, began = now_](const Host* host) {
+    return host != &lost && std::ranges::any_of(host->agents, [began](const auto& entry) {
+             return entry.second.recurring && entry.second.resource == database && entry.second.started < began;
+           });
+  };
+  auto end = now_ + takeover_limit + lost.power_device.off_time;
   for (auto obstacle = recovery_obstacle(); !obstacle.empty() && !failed(); obstacle = recovery_obstacle()) {
-    if (now_ > end)
-      return violation(Check::no_recovery, fmt::format("the takeover from {} is late: {}", lost.name, obstacle));
+    if (std::ranges::any_of(nodes_, runs_earlier_monitor)) end = std::max(end, now_ + 10s);
+    if (now_ > end) {
+      violation(Check::no_recovery, fmt::format("the takeover from {} is late: {}", lost.name, obstacle));
+      if (const auto* host = quorate_host()) log("the CIB:\n{}", host->process->controller.snapshot().cib);
+      return;
+    }
     advance(1s);
   }
   count("required takeovers");
