@@ -43,7 +43,7 @@ inline KillScope kill_scope(const systemd::UnitState& unit) {
   // ExecStopPost= is never interrupted, because it can be the command that removes a container.
   const bool is_stopping =
       unit.sub_state == "stop" || unit.sub_state == "stop-sigterm" || unit.sub_state == "final-sigterm";
-  // The service of such a unit runs outside its control group, so only its stop command can end it.
+  // A wrapper unit can start processes outside its control group. SIGKILL would miss them and interrupt ExecStop=.
   const bool is_wrapper = unit.type == "oneshot" || unit.remains_after_exit;
   if (!unit.id.ends_with(".service") || !is_stopping || is_wrapper || !unit.sends_sigkill || unit.kill_mode == "none")
     return KillScope::none;

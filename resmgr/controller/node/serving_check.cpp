@@ -14,8 +14,8 @@ void ServingCheck::update(const NodeView& node, Instant now, WallTime wall) {
   if (!replica.quorum().two_node && !replica.quorum().device_configured) return;
   if (!node.sync.is_synced() || node.in_safe_mode) return;
   if (version_ == replica.cib().version() && !(changes_at_ && wall >= *changes_at_)) return;
-  // A check that fails on the active node too is no defect. The results of a lost node are gone, so the answer from
-  // before its loss stays until it has been fenced.
+  // A failed check counts against this node only if it passes on the active node. That comparison needs the results of
+  // both nodes, so keep the previous value while a lost node is waiting to be fenced.
   const auto is_lost = [&](const auto& entry) { return replica.is_unclean_and_silent(entry.first); };
   if (version_ && replica.is_fencing_enabled() && std::ranges::any_of(replica.names(), is_lost)) return;
   is_stale_ = now < next_reading_;
