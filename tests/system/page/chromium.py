@@ -31,7 +31,9 @@ class Chromium:
         self.validate, self.api_records = validate, set()
         self.host, self.key, self.size, self.language = host, key, size, language
         self.count, self.buffer, self.problems = 0, b"", []
-        self.requests, self.received = [], 0  # addresses, and bytes as they came over the wire
+        self.requests: list[str] = []
+        self.sizes: dict[str, int] = {}  # the largest response from each address, in bytes over the wire
+        self.address_of_request: dict[str, str] = {}
 
     def __enter__(self):
         self.folder = tempfile.mkdtemp(prefix="relevo-browser-")
@@ -101,8 +103,10 @@ class Chromium:
             self.problems.append(message["params"]["entry"]["text"])
         if message.get("method") == "Network.requestWillBeSent":
             self.requests.append(message["params"]["request"]["url"])
+            self.address_of_request[message["params"]["requestId"]] = self.requests[-1]
         if message.get("method") == "Network.loadingFinished":
-            self.received += int(message["params"]["encodedDataLength"])
+            address = self.address_of_request.get(message["params"]["requestId"], "")
+            self.sizes[address] = max(self.sizes.get(address, 0), int(message["params"]["encodedDataLength"]))
         return message
 
     def resize(self, width, height):

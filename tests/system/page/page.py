@@ -22,8 +22,10 @@ def loads(browser):
     reading.log_in(browser)
     # The icon is loaded last, by the browser itself.
     expect(all(one.startswith(f"{ADDRESS}/") for one in browser.requests), f"1: all {len(browser.requests)} requests go to the page's own address")
-    expect(0 < browser.received <= 78_000, "1: the page has 78 kB at most")
-    print(f"     {browser.received} bytes; first data {time.monotonic() - begun:.1f} s after the first request, two logins among them")
+    # API responses do not count, because it depends on the timing how many of them have arrived by now.
+    files = {address: size for address, size in browser.sizes.items() if address.startswith(f"{ADDRESS}/manage")}
+    expect(f"{ADDRESS}/manage/app.js" in files and sum(files.values()) <= 75_000, f"1: the page's files have at most 75 kB: {files}")
+    print(f"     first data {time.monotonic() - begun:.1f} s after the first request, two logins among them")
 
 
 def other(lab, holder):
