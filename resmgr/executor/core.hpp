@@ -354,6 +354,8 @@ class Core {
   [[nodiscard]] std::optional<Refusal> spawn_fence_agent(Run& run, Turn& turn);
   void pump(FenceCalls& calls, Turn& turn);
   void run_fence_call(FenceCalls& calls, Run run, Turn& turn);
+  /// Gives the result of a successful `off` or `reboot` to the queued calls that would repeat it.
+  void answer_repeated_calls(FenceCalls& calls, const Operation& succeeded, Turn& turn);
   /// Returns false if `done` does not belong to a fence call.
   bool end_fence_call(const ChildDone& done, Turn& turn);
   /// Returns `done` with the passwords in its standard error masked, and passes that text to the shell for the log.

@@ -17,6 +17,16 @@ namespace {
 
 bool is_power_check(const Operation& op) { return has_purpose(op, model::call_purpose::check_power); }
 
+/// Returns whether both calls are attempts of one fence, and ask the device for the same `off` or `reboot`.
+bool is_same_fence_step(const Operation& one, const Operation& other) {
+  const auto same_meta = [&](const char* name) {
+    return model::value_in(one.meta, name) == model::value_in(other.meta, name);
+  };
+  return is_off_or_reboot(one) && !one.transition_key.empty() && one.transition_key == other.transition_key &&
+         one.task == other.task && one.type == other.type && one.parameters == other.parameters &&
+         same_meta("target") && same_meta("port") && same_meta("purpose");
+}
+
 }  // namespace
 
 void Core::on(const CancelFenceCalls& in, Turn& turn) {
@@ -64,6 +74,15 @@ void Core::run_fence_call(FenceCalls& calls, Run run, Turn& turn) {
   calls.runs.push_back(std::move(run));
 }
 
+/// A job that replaces a dropped one queues its calls behind the call that is still running. They would start before
+/// the job learns of that call's success, and fence the target a second time.
+void Core::answer_repeated_calls(FenceCalls& calls, const Operation& succeeded, Turn& turn) {
+  const auto is_repeat = [&](const Job& job) { return is_same_fence_step(succeeded, job.operation); };
+  for (const auto& job : calls.queue)
+    if (is_repeat(job)) answer(job, model::ocf_ok, model::OpStatus::done, {}, turn);
+  std::erase_if(calls.queue, is_repeat);
+}
+
 bool Core::end_fence_call(const ChildDone& done, Turn& turn) {
   for (auto& [device, calls] : fence_calls_) {
     const auto found =
@@ -82,7 +101,9 @@ bool Core::end_fence_call(const ChildDone& done, Turn& turn) {
     } else {
       auto result = result_of(run, done, outcome_of(fence_to_ocf_result(masked, op), op));
       if (is_power_check(op) && op.task == "status" && run.agent && reports_off(done)) mark_power_off(result);
+      const bool has_succeeded = result.status == model::OpStatus::done && result.rc == model::ocf_ok;
       turn.out.effects.emplace_back(std::move(result));
+      if (has_succeeded) answer_repeated_calls(calls, op, turn);
     }
     return true;
   }

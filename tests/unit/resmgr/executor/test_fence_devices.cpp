@@ -193,6 +193,27 @@ TEST_CASE("executor: a queued fence call gets its whole timeout and sets no time
   CHECK(s.results.back().queue_time == 100s);
 }
 
+TEST_CASE("executor: a queued attempt of a fence is not run after the same call has succeeded", "[executor]") {
+  const auto call = [](const char* task, const char* key, const char* target) {
+    auto op = of_device(task);
+    op.transition_key = key;
+    op.meta["target"] = target;
+    return op;
+  };
+  Asked s;
+  CHECK(s.execute(call("off", "a", "n1")) == "run power off");
+  for (int attempt = 0; attempt < 2; ++attempt) CHECK(s.execute(call("off", "a", "n1")).empty());
+  CHECK(s.done(1).ends_with("| run power off"));
+  CHECK(s.done(0) == "power off rc=0 status=0 | power off rc=0 status=0");
+
+  for (const auto& other : {call("off", "b", "n1"), call("off", "a", "n2"), call("on", "a", "n1")}) {
+    CHECK(s.execute(call("off", "a", "n1")) == "run power off");
+    CHECK(s.execute(other).empty());
+    CHECK(s.done(0) == "power off rc=0 status=0 | run power " + other.task);
+    s.done(0);
+  }
+}
+
 TEST_CASE("executor: cancelling drops the fence calls that have not reached the device", "[executor]") {
   const auto call = [](const char* key) {
     auto op = of_device("off");
