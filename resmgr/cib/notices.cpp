@@ -3,10 +3,12 @@
 
 #include "common/message/codes/cib.hpp"
 #include "common/message/codes/self_fencing.hpp"
+#include "common/message/codes/verify.hpp"
 #include "common/message/codes/via.hpp"
 #include "common/message/codes/witness_report.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/assignment_notices.hpp"
+#include "resmgr/cib/node_membership.hpp"
 #include "resmgr/cib/unit_notices.hpp"
 
 namespace relevo::cib {
@@ -32,6 +34,9 @@ std::vector<UserMessage> notices(const Document& cib) {
       if (name == storage_lost_notice) all.push_back(msg::cib::storage_lost(node, value));
       if (name == storage_unknown_notice) all.push_back(msg::cib::storage_unknown(node));
       if (name == power_on_notice) all.push_back(msg::self_fencing::power_on_failed(node, value));
+      // The attribute of a node that has joined stays while a member runs release 0.4.
+      if (name == missed_fencing_notice && !read_membership(state).has_controller)
+        all.push_back(msg::verify::offline_node_misses_fencing(node));
       if (name == witness_notice) all.push_back(msg::witness_report::notice(node, value));
       if (name.starts_with(assignment_prefix) && value != assignment_confirmed)
         all.push_back(msg::via::not_confirmed(name.substr(assignment_prefix.size()), node));

@@ -86,7 +86,7 @@ SELECTION = {
     "unit_guard": "notice_* kept_* not_*",
     "update": "notice_*",
     "verify": """*_conflict order_cycle cycle_* resource_unplaceable node_banned node_without_capacity quorum_ignored
-                 fencing_with_fast_timers property_with_rule legacy_vip_properties""",
+                 fencing_with_fast_timers offline_node_misses_fencing property_with_rule legacy_vip_properties""",
     "vip": "invalid_check",
     "witness_report": "* !advice_*",
 }

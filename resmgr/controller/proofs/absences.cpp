@@ -3,12 +3,17 @@
 #include <algorithm>
 
 #include "common/base/assert.hpp"
+#include "common/base/text.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
+#include "resmgr/cib/notices.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/cib/unit_notices.hpp"
 #include "resmgr/controller/replica/erased_history.hpp"
+#include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/controller/replica/node_table.hpp"
 #include "resmgr/history/resource_state.hpp"
+#include "resmgr/model/feature_level.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
 #include "resmgr/model/unmanaged_attribute.hpp"
 
@@ -19,6 +24,19 @@ bool shows_active_resource(op_history::NodeHistory history) {
   for (const auto resource : history.resources())
     if (op_history::may_be_active(resource)) return true;
   return false;
+}
+
+/// Clears the transient attributes of an absent node, except the named ones.
+void clear_transient_except(cib::Document& document, const std::string& uuid,
+                            const std::vector<std::string_view>& names, bool keeps_arrivals) {
+  std::vector<std::pair<std::string_view, std::string>> kept;
+  for (const auto name : names)
+    if (auto value = attributes::transient(document, uuid, name)) kept.emplace_back(name, std::move(*value));
+  if (keeps_arrivals)
+    clear_transient_except_arrivals(document, uuid);
+  else
+    attributes::clear_transient(document, uuid);
+  for (const auto& [name, value] : kept) attributes::set_transient(document, uuid, name, value);
 }
 
 }  // namespace
@@ -64,10 +82,18 @@ std::vector<NodeId> NodeTable::nodes_without_resources(const SharedCib& cib, con
     // A host in the ring can start its resource manager without a change of the ring.
     if (partition.contains(node) || standing_of(cib, node) != Standing::left) continue;
     // Only the history keeps a resource that the node has left running from starting elsewhere.
-    if (!shows_active_resource(cib.history().node(uuid_of(cib, node))) && !has_incomplete_history(cib, node))
+    const auto uuid = uuid_of(cib, node);
+    if (!shows_active_resource(cib.history().node(uuid)) && !has_incomplete_history(cib, node) &&
+        !attributes::transient(cib.document(), uuid, model::erased_history_attribute))
       nodes.push_back(node);
   }
   return nodes;
+}
+
+std::vector<std::string_view> NodeTable::notices_to_keep(const SharedCib& cib, NodeId node) const {
+  // A member has the current configuration. A replica of release 0.4 keeps no notice, and all replicas must agree.
+  if (standing_of(cib, node) == Standing::member || level() < model::level_of_0_5) return {};
+  return {cib::missed_fencing_notice};
 }
 
 void NodeTable::mark_absent(SharedCib& cib, NodeId node, Standing standing) const {
@@ -79,14 +105,13 @@ void NodeTable::mark_absent(SharedCib& cib, NodeId node, Standing standing) cons
   // Once the node is absent, a missing history means that an administrator has confirmed the stop.
   if (unmanaged && standing_of(cib, node) == Standing::member)
     record_missing_histories(document, cib.history().node(uuid), uuid, *unmanaged);
+  auto kept = notices_to_keep(cib, node);
   set_standing(document, uuid, name_of(node), standing);
   if (standing != Standing::lost) return;
-  // Rule P8. Without fencing, only this list shows what a node in maintenance mode may keep running.
-  const auto erased = attributes::transient(document, uuid, model::erased_history_attribute);
+  // Rule P8. Without fencing, only the erased history shows what a node in maintenance mode may keep running.
   // Rule P5. A node that has rebooted knows of a migration to it only from its arrival records.
-  clear_transient_except_arrivals(document, uuid);
-  if (erased) attributes::set_transient(document, uuid, model::erased_history_attribute, *erased);
-  if (unmanaged) attributes::set_transient(document, uuid, model::unmanaged_resources_attribute, *unmanaged);
+  kept.insert(kept.end(), {model::erased_history_attribute, model::unmanaged_resources_attribute});
+  clear_transient_except(document, uuid, kept, /*keeps_arrivals=*/true);
 }
 
 void NodeTable::mark_stopped(SharedCib& cib, NodeId node, Evidence evidence) const {
@@ -96,11 +121,31 @@ void NodeTable::mark_stopped(SharedCib& cib, NodeId node, Evidence evidence) con
                 node);
   const bool is_first_knowledge = evidence == Evidence::never_started || evidence == Evidence::saved_departure;
   RELEVO_ASSERT(!is_first_knowledge || !standing_of(cib, node), "rule P3: node {}", node);
+  auto kept = notices_to_keep(cib, node);
   set_standing(cib.document(), uuid, name_of(node), Standing::left);
-  if (evidence == Evidence::fenced_during_migration)
-    clear_transient_except_arrivals(cib.document(), uuid);
-  else
-    attributes::clear_transient(cib.document(), uuid);
+  std::vector<std::string> copies;
+  if (evidence == Evidence::left_cleanly && level() >= model::level_of_0_5)
+    copies = cib::resources_of_manual_copies(
+        cib.document(), attributes::transient(cib.document(), uuid, cib::unit_notice).value_or(""));
+  // This evidence only repeats what a previous process knew about the node.
+  if (evidence == Evidence::same_tenure) kept.push_back(model::erased_history_attribute);
+  clear_transient_except(cib.document(), uuid, kept, evidence == Evidence::fenced_during_migration);
+  // Rule P8. A shutdown does not stop what an administrator has started, so the history no longer proves a stop.
+  // The scheduler then holds these resources until the node returns or an administrator confirms the stop.
+  for (const auto& id : copies)
+    if (!op_history::may_be_active(cib.history().find(uuid, id))) forget_resource(cib.history(), uuid, id);
+  record_missing_histories(cib.document(), cib.history().node(uuid), uuid, join(copies, " "));
+}
+
+void NodeTable::note_missed_fencing(SharedCib& cib, bool started_without_quorum) const {
+  if (level() < model::level_of_0_5) return;
+  for (const auto& [node, name] : names_) {
+    if (is_member(node) || !standing_of(cib, node)) continue;
+    if (!cib.is_fencing_enabled())
+      attributes::remove_transient(cib.document(), uuid_of(cib, node), cib::missed_fencing_notice);
+    else if (started_without_quorum)
+      attributes::set_transient(cib.document(), uuid_of(cib, node), cib::missed_fencing_notice, "true");
+  }
 }
 
 }  // namespace relevo::controller

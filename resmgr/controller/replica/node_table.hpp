@@ -88,6 +88,9 @@ class NodeTable {
   void mark_absent(SharedCib& cib, NodeId node, Standing standing) const;
   /// Records that a node is absent and needs no fence. No other function does that.
   void mark_stopped(SharedCib& cib, NodeId node, Evidence evidence) const;
+  /// Updates cib::missed_fencing_notice of the absent nodes, after fencing has been enabled or disabled.
+  /// `started_without_quorum` describes the previous configuration, which those nodes still have.
+  void note_missed_fencing(SharedCib& cib, bool started_without_quorum) const;
 
   // ---- edits (proofs/unclean_edits.cpp)
 
@@ -98,6 +101,9 @@ class NodeTable {
                                                 bool has_status) const;
 
  private:
+  /// Returns the notices that stay when the transient attributes of this node are cleared because it is absent.
+  [[nodiscard]] std::vector<std::string_view> notices_to_keep(const SharedCib& cib, NodeId node) const;
+
   /// A member's report from the last sync.
   struct Report {
     std::uint8_t level = own_level;

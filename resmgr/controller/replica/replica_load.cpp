@@ -14,6 +14,7 @@
 #include "resmgr/controller/replica/replica.hpp"
 #include "resmgr/controller/replica/shutdown_locks.hpp"
 #include "resmgr/model/text_validation.hpp"
+#include "resmgr/model/feature_level.hpp"
 #include "resmgr/model/unfencing_attributes.hpp"
 
 namespace relevo::controller {
@@ -90,6 +91,7 @@ void Replica::take_in(const groups::Member& member, const Hello& hello, bool joi
   if (const auto* fence = fences_.newest(hello.name);
       joined && fence != nullptr && may_have_cut_storage(*fence))
     attributes::remove_transient(cib_.document(), uuid, model::unfenced_attribute);
+  if (level() >= model::level_of_0_5) attributes::remove_transient(cib_.document(), uuid, cib::missed_fencing_notice);
   if (joined) fences_.on_joined(hello.name);
 }
 

@@ -5,7 +5,7 @@ foreach(test IN ITEMS units web events journal dlm_stop)
 endforeach()
 
 # The guard that keeps systemd from starting a second copy.
-foreach(scenario IN ITEMS guard members removal)
+foreach(scenario IN ITEMS guard override members removal)
   relevo_system_test(services.guard.${scenario} guards.py ${scenario})
 endforeach()
 

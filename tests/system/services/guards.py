@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests the start guards and the members of a service under a real systemd. Usage: guards.py guard|members|removal"""
+"""Tests the start guards and the members of a service under a real systemd. Usage: guards.py guard|override|members|removal"""
 import sys
 import time
 
@@ -109,6 +109,32 @@ def guard(lab: Lab) -> None:
     expect(running_on(lab, "made") == [ACTIVE], "the active node keeps its permission in maintenance mode")
 
 
+def override(lab: Lab) -> None:
+    """A copy that an administrator has started still counts after Relevo has been stopped on its node."""
+    manage(lab, "app", "app.socket")
+    join(lab)
+    for ending in ("the node returns", "the administrator confirms the stop"):
+        shell(lab, ACTIVE, "relevo resource disable all --wait")
+        shell(lab, STANDBY, "relevo service override app; systemctl start app")
+        wait_status(lab, "where the cluster has not started it")
+        shell(lab, STANDBY, "relevo cluster stop")
+        shell(lab, ACTIVE, "relevo resource enable all")
+        wait_status(lab, "still active on")
+        expect(running_on(lab, "app") == [STANDBY], "the copy keeps running, and the cluster starts no other")
+        if ending == "the node returns":
+            shell(lab, STANDBY, "relevo cluster start")
+        else:
+            shell(lab, ACTIVE, "systemctl kill -s KILL relevo-resmgrd")
+            wait_until("the resource manager is back",
+                       lambda: "still active on" in shell(lab, ACTIVE, "relevo status", check=False), 60, 0.3)
+            expect(running_on(lab, "app") == [STANDBY], "a restart of the resource manager keeps the hold")
+            shell(lab, STANDBY, "systemctl stop app")
+            shell(lab, ACTIVE, f"relevo resource refresh app node={shell(lab, STANDBY, 'uname -n')}")
+        wait_status(lab, "still active on", False)
+        wait_idle(lab, ACTIVE)
+        expect(len(running_on(lab, "app")) == 1, f"one copy runs after {ending}")
+
+
 def members(lab: Lab) -> None:
     manage(lab, "db", "db@a db-setup db-optional")
     for node in NODES:
@@ -189,7 +215,7 @@ def test() -> None:
                 write_file(lab, node, f"/etc/systemd/system/{name}", text)
             shell(lab, node, "systemctl daemon-reload")
         shell(lab, ACTIVE, f"relevo vip add {VIP}; relevo resource group add all {VIP}")
-        {"guard": guard, "members": members, "removal": removal}[sys.argv[1]](lab)
+        {"guard": guard, "override": override, "members": members, "removal": removal}[sys.argv[1]](lab)
 
 
 main(test)
