@@ -18,7 +18,8 @@ void ServingCheck::update(const NodeView& node, Instant now, WallTime wall) {
   // both nodes, so keep the previous value while a lost node is waiting to be fenced.
   const auto is_lost = [&](const auto& entry) { return replica.is_unclean_and_silent(entry.first); };
   if (version_ && replica.is_fencing_enabled() && std::ranges::any_of(replica.names(), is_lost)) return;
-  is_stale_ = now < next_reading_;
+  // A command that waits for an idle cluster, such as `node standby --wait`, must find its effect complete.
+  is_stale_ = now < next_reading_ && !replica.is_idle();
   if (is_stale_) return;
   const auto cluster = scheduler::read_cluster_state(replica.cib(), wall, node.utc_offset);
   const auto self = scheduler::find_node(cluster, node.name());

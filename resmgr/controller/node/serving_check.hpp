@@ -10,7 +10,7 @@ namespace relevo::controller {
 /// Caches takeover::can_serve() for this node. A vote follows a split at once, so the answer must be known before.
 class ServingCheck {
  public:
-  /// Reads the CIB again if it has changed, but at a limited rate.
+  /// Reads the CIB again if it has changed, but at a limited rate while the cluster is busy.
   void update(const NodeView& node, Instant now, WallTime wall);
   [[nodiscard]] bool can_serve() const { return can_serve_; }
   /// Returns the first deadline after `last_step`.
