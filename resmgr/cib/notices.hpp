@@ -36,8 +36,7 @@ inline constexpr std::string_view witness_notice = "relevo-witness";
 /// Set for a fenced node while the cluster fails to switch it on again. Its value is the cause.
 inline constexpr std::string_view power_on_notice = "relevo-power-on-failed";
 
-/// Set for a node that was absent when fencing was enabled, and that may still start resources without quorum.
-/// It stays until the node has joined.
+/// Set for a node that was absent when fencing was enabled. Its configuration may let it start resources alone.
 inline constexpr std::string_view missed_fencing_notice = "relevo-missed-fencing";
 
 /// Returns whether any node has set that notice.

@@ -9,7 +9,6 @@
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/cib/unit_notices.hpp"
 #include "resmgr/controller/replica/erased_history.hpp"
-#include "resmgr/controller/replica/history.hpp"
 #include "resmgr/controller/replica/migrations.hpp"
 #include "resmgr/controller/replica/node_table.hpp"
 #include "resmgr/history/resource_state.hpp"
@@ -132,19 +131,21 @@ void NodeTable::mark_stopped(SharedCib& cib, NodeId node, Evidence evidence) con
   clear_transient_except(cib.document(), uuid, kept, evidence == Evidence::fenced_during_migration);
   // Rule P8. A shutdown does not stop what an administrator has started, so the history no longer proves a stop.
   // The scheduler then holds these resources until the node returns or an administrator confirms the stop.
+  // The empty history still names the agent, by which the scheduler recognizes a renamed resource.
   for (const auto& id : copies)
-    if (!op_history::may_be_active(cib.history().find(uuid, id))) forget_resource(cib.history(), uuid, id);
+    if (auto history = cib.history().find(uuid, id); !op_history::may_be_active(history))
+      history.remove_if([](op_history::Entry) { return true; });
   record_missing_histories(cib.document(), cib.history().node(uuid), uuid, join(copies, " "));
 }
 
-void NodeTable::note_missed_fencing(SharedCib& cib, bool started_without_quorum) const {
+void NodeTable::note_missed_fencing(SharedCib& cib) const {
   if (level() < model::level_of_0_5) return;
   for (const auto& [node, name] : names_) {
     if (is_member(node) || !standing_of(cib, node)) continue;
-    if (!cib.is_fencing_enabled())
-      attributes::remove_transient(cib.document(), uuid_of(cib, node), cib::missed_fencing_notice);
-    else if (started_without_quorum)
+    if (cib.is_fencing_enabled())
       attributes::set_transient(cib.document(), uuid_of(cib, node), cib::missed_fencing_notice, "true");
+    else
+      attributes::remove_transient(cib.document(), uuid_of(cib, node), cib::missed_fencing_notice);
   }
 }
 

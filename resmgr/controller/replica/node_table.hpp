@@ -89,8 +89,7 @@ class NodeTable {
   /// Records that a node is absent and needs no fence. No other function does that.
   void mark_stopped(SharedCib& cib, NodeId node, Evidence evidence) const;
   /// Updates cib::missed_fencing_notice of the absent nodes, after fencing has been enabled or disabled.
-  /// `started_without_quorum` describes the previous configuration, which those nodes still have.
-  void note_missed_fencing(SharedCib& cib, bool started_without_quorum) const;
+  void note_missed_fencing(SharedCib& cib) const;
 
   // ---- edits (proofs/unclean_edits.cpp)
 

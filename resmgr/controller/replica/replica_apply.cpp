@@ -8,7 +8,6 @@
 #include "resmgr/cib/attributes/private.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/configuration_only.hpp"
-#include "resmgr/cib/properties.hpp"
 #include "resmgr/controller/replica/attribute_changes.hpp"
 #include "resmgr/controller/replica/cleanup.hpp"
 #include "resmgr/controller/replica/erased_history.hpp"
@@ -82,14 +81,11 @@ Answer Replica::run(const cib::Change& change, bool& configuration_changed) {
   const auto before = cib().version();
   configuration_changed = applied->configuration_changed;
   const bool had_fencing = is_fencing_enabled();
-  const bool started_without_quorum =
-      configuration_changed && !had_fencing && cib::bool_option(applied->document, "stonith-enabled") &&
-      starts_without_quorum();
   cib_.commit(change, std::move(*applied), partition_hash(ring().ring, partition_.together));
   if (configuration_changed) {
     two_nodes_.on_change(view(), has_full_rights, cib().version().epoch - before.epoch);
     nodes_.forget_removed(cib_);
-    if (had_fencing != is_fencing_enabled()) nodes_.note_missed_fencing(cib_, started_without_quorum);
+    if (had_fencing != is_fencing_enabled()) nodes_.note_missed_fencing(cib_);
     if (fences_.has_pending()) review_fences();
   }
   // An edit of the status must not end the distrust of a fence device.

@@ -43,6 +43,7 @@ struct AbsentCopy {
   bool is_fence_device = false;
   AgentName agent{};       ///< empty if a cleanup has erased the history
   pugi::xml_node state{};  ///< the node's element in the status section
+  bool is_erased = false;  ///< no history entry shows the copy
 
   [[nodiscard]] UserMessage reason() const {
     if (cause == Cause::node_left) return msg::controller::blocked_by_departed_node(node);
@@ -51,6 +52,11 @@ struct AbsentCopy {
   }
 };
 using AbsentCopies = std::multimap<std::string, AbsentCopy>;
+
+AgentName agent_of(op_history::ResourceEntries resource) {
+  return {xml::attribute_or(resource.element(), "class"), xml::attribute_or(resource.element(), "provider"),
+          xml::attribute_or(resource.element(), "type")};
+}
 
 /// Returns the resources that a lost node does not stop, as it reported them before it was lost.
 std::set<std::string> unmanaged_on_lost_node(const cib::Document& cib, std::string_view id) {
@@ -77,20 +83,20 @@ AbsentCopies copies_on_absent_nodes(const cib::Document& cib) {
                                                          : Cause::unmanaged;
     const auto unmanaged = unmanaged_on_lost_node(cib, uuid);
     if (cause == Cause::unmanaged && unmanaged.empty()) continue;
-    const auto add = [&](const std::string& id, bool promoted, const AgentName& agent) {
+    const auto add = [&](const std::string& id, bool promoted, const AgentName& agent, bool is_erased) {
       const bool is_fence_device = model::is_fence_class(agent[0]);
       const std::string name(xml::attribute_or(state, "uname"));
       if (cause != Cause::unmanaged || (unmanaged.contains(id) && !is_fence_device))
-        all.emplace(id, AbsentCopy{name, cause, promoted, is_fence_device, agent, state});
+        all.emplace(id, AbsentCopy{name, cause, promoted, is_fence_device, agent, state, is_erased});
     };
     for (const auto resource : op_history::NodeHistory(state).resources())
       if (op_history::may_be_active(resource))
-        add(std::string(resource.id()), op_history::may_be_promoted(resource),
-            {xml::attribute_or(resource.element(), "class"), xml::attribute_or(resource.element(), "provider"),
-             xml::attribute_or(resource.element(), "type")});
-    // A cleanup has erased these histories, and the node was lost before their probes ended.
+        add(std::string(resource.id()), op_history::may_be_promoted(resource), agent_of(resource), false);
+    // A cleanup has erased these histories, and the node was lost before their probes ended. Or the node has left while
+    // an administrator ran these resources there.
     for (const auto& id : words(attributes::transient(cib, uuid, model::erased_history_attribute).value_or("")))
-      if (!op_history::has_known_state(op_history::NodeHistory(state).find(id))) add(id, true, {});
+      if (const auto resource = op_history::NodeHistory(state).find(id); !op_history::has_known_state(resource))
+        add(id, true, agent_of(resource), true);
   }
   return all;
 }
@@ -135,12 +141,13 @@ void warn_about_copy(const std::string& resource, const AbsentCopy& copy, Plan& 
 }
 
 /// A resource that is still unmanaged has no start to withhold. Without a warning, the status would show it as stopped,
-/// and the administrator might start it by hand.
-void warn_about_unmanaged_copies(const AbsentCopies& copies, Plan& plan) {
+/// and the administrator might start it by hand. A copy that no history shows needs the warning for the same reason.
+void warn_about_hidden_copies(const AbsentCopies& copies, Plan& plan) {
   for (const PlannedResource& resource : plan.resources) {
     const bool is_anonymous = resource.instance != resource.name;
     for (auto [copy, end] = copies.equal_range(resource.name); copy != end; ++copy)
-      if (copy->second.cause == AbsentCopy::Cause::unmanaged && (!is_anonymous || copy->second.promoted))
+      if ((copy->second.cause == AbsentCopy::Cause::unmanaged || copy->second.is_erased) &&
+          (!is_anonymous || copy->second.promoted))
         warn_about_copy(resource.name, copy->second, plan);
   }
 }
@@ -179,7 +186,7 @@ void hold_if_active_on_absent_node(const cib::Document& document, const std::set
     withhold_activation(plan, action, copy.reason(), msg::planner::confirm_stop_advice(name, copy.node));
     warn_about_copy(name, copy, plan);
   }
-  warn_about_unmanaged_copies(all, plan);
+  warn_about_hidden_copies(all, plan);
 }
 
 std::vector<std::string> resources_on_absent_node(const cib::Document& document, const std::string& node) {

@@ -118,12 +118,16 @@ def override(lab: Lab) -> None:
         shell(lab, STANDBY, "relevo service override app; systemctl start app")
         wait_status(lab, "where the cluster has not started it")
         shell(lab, STANDBY, "relevo cluster stop")
-        shell(lab, ACTIVE, "relevo resource enable all")
         wait_status(lab, "still active on")
+        shell(lab, ACTIVE, "relevo resource enable all; crm_resource --wait")
         expect(running_on(lab, "app") == [STANDBY], "the copy keeps running, and the cluster starts no other")
         if ending == "the node returns":
             shell(lab, STANDBY, "relevo cluster start")
         else:
+            shell(lab, ACTIVE, "relevo resource delete app; relevo resource create renamed systemd:app; crm_resource --wait")
+            expect(running_on(lab, "app") == [STANDBY], "the hold covers the unit under another name")
+            shell(lab, ACTIVE, "relevo resource delete renamed")
+            manage(lab, "app", "app.socket")
             shell(lab, ACTIVE, "systemctl kill -s KILL relevo-resmgrd")
             wait_until("the resource manager is back",
                        lambda: "still active on" in shell(lab, ACTIVE, "relevo status", check=False), 60, 0.3)

@@ -324,11 +324,9 @@ def enabling_fencing_warns_about_an_offline_node(r: Round) -> None:
     expect("is offline" not in output_of(r, NODE, switch), "there is no warning while both nodes are online")
     expect("fenced" not in output_of(r, PEER, "relevo cluster stop"), "an ordinary stop does not warn")
     expect(f"Run 'relevo cluster start' on {full_name(PEER)}" in output_of(r, NODE, switch), "the warning names the node and the safe step")
-    output_of(r, NODE, "relevo resource defaults update requires=nothing; " + switch)
-    expect("still has fencing disabled" in output_of(r, NODE, "relevo status"), "the status warns if the node could start a resource alone")
+    expect("still has fencing disabled" in output_of(r, NODE, "relevo status"), "the status warns too")
     output_of(r, PEER, "relevo cluster start")
     expect(not r.cluster.settle() and "fencing disabled" not in output_of(r, NODE, "relevo status"), "the warning ends when the node joins")
-    output_of(r, NODE, "relevo resource defaults update requires=")
 
 
 def end_of_the_tie_breaker_names_the_commands_that_restore_two_node(r: Round) -> None:
