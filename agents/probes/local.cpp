@@ -7,7 +7,7 @@
 
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
-#include "resmgr/model/takeover_attribute.hpp"
+#include "resmgr/model/trial_start.hpp"
 
 namespace relevo::agents {
 namespace {
@@ -24,8 +24,7 @@ bool is_zombie(const std::string& process) {
 
 /// The host sees the processes of a trial start. Inside the trial, their cgroups do not have its name.
 bool is_in_trial(const std::string& process) {
-  return io::read_file(process + "/cgroup", 1U << 16).value_or("").find(fmt::format("/{}/", model::trial_unit)) !=
-         std::string::npos;
+  return model::is_trial_cgroup(io::read_file(process + "/cgroup", 1U << 16).value_or(""));
 }
 
 bool matches_process(const BuiltinCheck& builtin, const std::string& process) {

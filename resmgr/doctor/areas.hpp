@@ -13,6 +13,8 @@ void judge_network(const Hosts& hosts, Findings& out);
 [[nodiscard]] UserMessage remedy_for_unreachable(const Hosts& hosts, const std::string& host, const UserMessage& error);
 void judge_takeover(const Hosts& hosts, Findings& out);
 void judge_starts(const Hosts& hosts, WallTime now, Findings& out);
+/// Adds a note for each service that could repeat its trial start, but has no schedule.
+void judge_trial_schedules(const Hosts& hosts, const scheduler::ClusterState& cluster, Findings& out);
 /// Returns the resources for which a host could not make the takeover check with this ID.
 [[nodiscard]] std::vector<std::string> resources_not_checked(const Hosts& hosts, std::string_view id);
 /// Must run after the other areas, because it omits the warnings of the status that they have reported.

@@ -9,6 +9,7 @@
 #include "common/base/text.hpp"
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/service_units.hpp"
+#include "resmgr/model/trial_start.hpp"
 
 namespace relevo::doctor {
 namespace {
@@ -65,7 +66,7 @@ bool belongs_to(const ProcessFiles& process, const ResourceCheck& resource) {
     return text.find(part) != std::string::npos;
   };
   // The host sees the processes of a trial start, which have the same units and command lines.
-  if (contains(process.cgroup, std::string("/") + model::trial_unit + "/")) return false;
+  if (model::is_trial_cgroup(process.cgroup)) return false;
   if (!model::agent_class(resource.standard).follows_ocf_api) {
     const auto members = model::unit_members(resource.type, resource.parameter(model::units_variable));
     return std::ranges::any_of(members, [&](const std::string& unit) {

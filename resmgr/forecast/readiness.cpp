@@ -152,7 +152,7 @@ class Assessment {
     } else if (auto warning = distrust_of(resource, answer.node, answer.target); !warning.empty()) {
       answer.reason = std::move(warning);
     } else {
-      auto judgment = checks_.judge(index, lost, *target);
+      auto judgment = checks_.judge_with_service(index, lost, *target);
       answer.verdict = judgment.verdict;
       answer.reason = std::move(judgment.reason);
     }

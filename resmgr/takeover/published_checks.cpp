@@ -7,6 +7,8 @@
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/readiness.hpp"
 #include "common/message/codes/takeover.hpp"
+#include "resmgr/model/address_agent.hpp"
+#include "resmgr/model/service_attribute.hpp"
 #include "resmgr/takeover/dependencies.hpp"
 #include "resmgr/takeover/start_rules.hpp"
 
@@ -55,6 +57,19 @@ UserMessage missing_start(const StartEvidence& start, const scheduler::Resource&
                            (!start.has_failed || (start.state == StartState::start_failed && start.has_passed));
   return text::with_advice(cause, (trial_helps ? text::run_trial : text::run_drill)(resource.id));
 }
+
+/// Returns the service of an enabled unit or health check. An address has none, because services can share it.
+std::string_view service_of(const scheduler::ClusterState& cluster, scheduler::ResourceIndex primitive) {
+  const auto& resource = cluster.resources[primitive];
+  if (!is_service(resource) || !supports_trial(resource) || resource.options.target_role == scheduler::Role::stopped ||
+      model::is_address_agent(resource.agent_class, resource.provider, resource.type))
+    return {};
+  for (const auto& [name, value] : scheduler::meta_attributes(cluster, primitive))
+    if (name == model::service_attribute) return value;
+  return {};
+}
+
+bool shows_failure(const StartEvidence& start) { return start.state >= StartState::start_failed || start.has_failed; }
 
 }  // namespace
 
@@ -124,6 +139,34 @@ Judgment PublishedChecks::judge(ResourceIndex primitive, std::optional<NodeIndex
   if (judgment.verdict == Verdict::unchecked && start == StartEvidence()) return judgment;
   return {.reason = missing_start(start, resource, name, cluster_.now),
           .has_failed_start = start.state == StartState::start_failed};
+}
+
+Judgment PublishedChecks::judge_with_service(ResourceIndex primitive, std::optional<NodeIndex> source,
+                                             NodeIndex target) const {
+  auto judgment = judge(primitive, source, target);
+  const auto& starts = observations_[target.value].starts;
+  if (judgment.verdict == Verdict::blocked || is_in_use_on(cluster_, primitive, target) ||
+      std::ranges::none_of(starts, [](const auto& one) { return shows_failure(one.second); }))
+    return judgment;
+  const auto service = service_of(cluster_, primitive);
+  if (service.empty()) return judgment;
+  const auto own = start_on(primitive, target);
+  for (const auto part : cluster_.resources.indexes()) {
+    if (part == primitive || service_of(cluster_, part) != service) continue;
+    const auto start = start_on(part, target);
+    if (start.state >= StartState::start_failed) {
+      // The part that has failed also has the better explanation.
+      auto other = judge(part, source, target);
+      if (other.verdict > judgment.verdict ||
+          (other.verdict == judgment.verdict && own.state < StartState::start_failed))
+        judgment = std::move(other);
+    } else if (start.has_failed && own.state == StartState::trial_passed && judgment.verdict == Verdict::ready) {
+      // Release 0.4.0 records a pass for the parts that have started before another one failed.
+      judgment = {.reason = missing_start({.state = StartState::trial_failed, .has_failed = true},
+                                          cluster_.resources[primitive], cluster_.nodes[target].name, cluster_.now)};
+    }
+  }
+  return judgment;
 }
 
 Judgment PublishedChecks::judge_checks(ResourceIndex primitive, std::optional<NodeIndex> source, NodeIndex target,

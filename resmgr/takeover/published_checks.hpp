@@ -27,6 +27,10 @@ class PublishedChecks {
   /// Judges a start of the primitive on `target`. `source` is a node on which it is active, if there is one.
   [[nodiscard]] Judgment judge(scheduler::ResourceIndex primitive, std::optional<scheduler::NodeIndex> source,
                                scheduler::NodeIndex target) const;
+  /// Works like judge(), but gives all units and health checks of a service the verdict of the one that has failed.
+  [[nodiscard]] Judgment judge_with_service(scheduler::ResourceIndex primitive,
+                                            std::optional<scheduler::NodeIndex> source,
+                                            scheduler::NodeIndex target) const;
   /// Returns whether the latest trial of the primitive on the node shows a defect.
   [[nodiscard]] bool has_trial_defect(scheduler::ResourceIndex primitive, scheduler::NodeIndex node) const;
 

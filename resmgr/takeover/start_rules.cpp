@@ -13,6 +13,34 @@ bool has_passed_same_trial(const StartEvidence& start, bool sought_peers) {
   return sought_peers ? start.has_passed_without_peers : start.has_passed;
 }
 
+/// Returns whether the pass has replaced the evidence.
+bool record_pass(StartEvidence& start, const TrialResult& trial) {
+  // A trial can pass although a real start fails, so only an administrator's trial clears that failure.
+  if (trial.is_scheduled && start.state == StartState::start_failed) return false;
+  start.state = StartState::trial_passed;
+  start.at = trial.at;
+  start.obstacle = Obstacle::none;
+  start.has_failed = false;
+  start.sought_peers = trial.sought_peers;
+  start.has_passed = true;
+  start.has_passed_without_peers |= trial.sought_peers;
+  return true;
+}
+
+void record_failure(StartEvidence& start, const TrialResult& trial) {
+  // A failure without an attempt to reach a peer is the stronger sign of a defect. A later failure must not weaken it.
+  const bool sought_peers = trial.sought_peers && (start.state != StartState::trial_failed || start.sought_peers);
+  // A real start after a failed trial shows that this service cannot run in isolation. So does a need for peers.
+  const bool knows_better = start.state == StartState::start_failed ||
+                            (start.state == StartState::started && (start.has_failed || sought_peers));
+  start.obstacle = Obstacle::none;
+  start.has_failed = true;
+  start.sought_peers = sought_peers;
+  if (knows_better && !has_passed_same_trial(start, sought_peers)) return;
+  start.state = StartState::trial_failed;
+  start.at = trial.at;
+}
+
 }  // namespace
 
 void record_start(StartEvidence& start, bool has_succeeded, std::int64_t at) {
@@ -21,25 +49,29 @@ void record_start(StartEvidence& start, bool has_succeeded, std::int64_t at) {
   start.covered = 0;
 }
 
-void record_trial(StartEvidence& start, bool has_passed, bool sought_peers, std::int64_t at) {
-  const bool is_inconclusive = !has_passed && !has_passed_same_trial(start, sought_peers);
-  // A real start after a failed trial shows that this service cannot run in isolation. So does a need for peers.
-  const bool knows_better = start.state == StartState::start_failed ||
-                            (start.state == StartState::started && (start.has_failed || sought_peers));
-  start.obstacle = Obstacle::none;
-  start.has_failed = !has_passed;
-  start.sought_peers = sought_peers;
-  start.has_passed |= has_passed;
-  start.has_passed_without_peers |= has_passed && sought_peers;
-  if (is_inconclusive && knows_better) return;
-  start.state = has_passed ? StartState::trial_passed : StartState::trial_failed;
-  start.at = at;
+std::vector<std::size_t> record_trial(std::vector<StartEvidence>& parts, const TrialResult& trial) {
+  std::vector<std::size_t> recorded;
+  for (std::size_t i = 0; i < parts.size(); ++i) {
+    auto& part = parts[i];
+    // A start during the trial is the better evidence.
+    if (part.at > trial.at) continue;
+    if (trial.obstacle != Obstacle::none) {
+      record_obstacle(part, trial.obstacle);
+    } else if (trial.failed_part == i) {
+      record_failure(part, trial);
+      recorded.push_back(i);
+    } else if (!trial.failed_part && record_pass(part, trial)) {
+      recorded.push_back(i);
+    }
+  }
+  return recorded;
 }
 
 void record_obstacle(StartEvidence& start, Obstacle obstacle) {
   if (obstacle == Obstacle::cancelled) return;
   start.obstacle = obstacle;
-  if (start.state == StartState::trial_passed || start.state == StartState::outdated) start.state = StartState::none;
+  if (obstacle != Obstacle::limit && (start.state == StartState::trial_passed || start.state == StartState::outdated))
+    start.state = StartState::none;
 }
 
 bool is_defect(const StartEvidence& start, const std::vector<StartEvidence>& all) {

@@ -8,6 +8,7 @@
 #include "cli/diagnosis/doctor/codec.hpp"
 #include "cli/diagnosis/doctor/doctor.hpp"
 #include "cli/diagnosis/doctor/local.hpp"
+#include "cli/diagnosis/trial/scheduled.hpp"
 #include "cli/diagnosis/trial/trial.hpp"
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
@@ -80,7 +81,9 @@ void add_handlers(hostd::Handlers& handlers) {
   handlers.add(ops.run_periodic_checks, [root](const hostd::PeriodicChecks& checks, const Respond<>& respond) {
     respond.with(run_periodic_work(root, checks.all));
   });
-  handlers.add(ops.refresh_starts, [root](const Respond<>& respond) { respond.with(refresh_starts(root)); });
+  handlers.add(ops.refresh_starts, [root](const Respond<>& respond) {
+    respond.with(refresh_starts(root).map([&] { trial::announce_next_trial(root); }));
+  });
   handlers.add(ops.run_trial, [root](const trial::Request& request, const Respond<trial::NodeReport>& respond) {
     respond(trial::run_here(root, request));
   });

@@ -49,14 +49,17 @@ void print_trial_plan(const scheduler::ClusterState& cluster, const trial::Subje
   }
 }
 
-std::map<std::string, trial::NodeReport> collect_reports(const io::Root& root, const scheduler::ClusterState& cluster,
-                                                         const trial::Request& request, const TrialNodes& nodes) {
+std::map<std::string, std::vector<trial::NodeReport>> collect_reports(const io::Root& root,
+                                                                      const scheduler::ClusterState& cluster,
+                                                                      const trial::Strings& names, Duration timeout,
+                                                                      const TrialNodes& nodes) {
   trial::Strings online;
   for (const auto node : nodes)
     if (cluster.nodes[node].online) online.emplace_back(cluster.nodes[node].name);
-  auto reports = trial::run_on_nodes(root, request, online);
+  auto reports = trial::run_on_nodes(root, names, timeout, online);
   for (const auto node : nodes)
-    reports.emplace(cluster.nodes[node].name, trial::NodeReport{trial::result::unchecked, msg::trial::offline()});
+    reports.try_emplace(std::string(cluster.nodes[node].name), names.size(),
+                        trial::NodeReport{trial::result::unchecked, msg::trial::offline()});
   return reports;
 }
 
@@ -65,31 +68,37 @@ int run_trials(const Arguments& args, Duration timeout, const cib::Document& doc
   const auto cluster = scheduler::read_cluster_state(document, now.at, now.utc_offset);
   const auto nodes = trial_nodes(document, cluster, args.value("to"));
   if (!nodes) return print_error(nodes.error());
-  auto all = nlohmann::json::array();
-  std::set<std::string> results;
-  for (const auto& name : args.has("all") ? trial::all_subjects(document, cluster) : args.words()) {
+  auto subjects = args.has("all") ? trial::all_subjects(document, cluster) : std::vector<trial::Subject>();
+  for (const auto& name : args.words()) {
     const auto subject = trial::find_subject(document, cluster, name);
     if (!subject) return print_error(subject.error());
-    if (args.has("plan")) {
-      print_trial_plan(cluster, *subject, *nodes);
-      continue;
-    }
-    for (const auto& [node, report] :
-         collect_reports(io::find_root(args.value("root")), cluster, {subject->name, to_ms(timeout)}, *nodes)) {
+    subjects.push_back(*subject);
+  }
+  if (args.has("plan")) {
+    for (const auto& subject : subjects) print_trial_plan(cluster, subject, *nodes);
+    return exit_ok;
+  }
+  trial::Strings names;
+  for (const auto& subject : subjects) names.push_back(subject.name);
+  const auto reports = collect_reports(io::find_root(args.value("root")), cluster, names, timeout, *nodes);
+  auto all = nlohmann::json::array();
+  std::set<std::string> results;
+  for (std::size_t i = 0; i < names.size(); ++i)
+    for (const auto& [node, of_node] : reports) {
+      const auto& report = of_node[i];
       results.insert(report.result);
-      all.push_back({{"resource", subject->name},
+      all.push_back({{"resource", names[i]},
                      {"node", node},
                      {"result", report.result},
                      {"reason", report.reason.text()},
                      {"journal", report.journal}});
       if (args.has("json")) continue;
-      say("{}: {}", node, describe(subject->name, report));
+      say("{}: {}", node, describe(names[i], report));
       for (const auto& line : report.journal) say("    {}", line);
     }
-  }
   if (args.has("json")) print_json({{"format", 1}, {"trials", all}});
   if (results.contains(trial::result::failed) || results.contains(trial::result::unchecked)) return exit_failed;
-  const bool is_done = results.contains(trial::result::passed) || args.has("all") || args.has("plan");
+  const bool is_done = results.contains(trial::result::passed) || args.has("all");
   return is_done ? exit_ok : print_error(Error(msg::trial::nothing_tried(args.words().front())));
 }
 

@@ -98,7 +98,7 @@ Status clear_local_failures(const io::Root& root, const service::Names& resource
 }
 
 service::NodeReport try_service(const io::Root& root, const std::string& name) {
-  const auto tried = trial::run_here(root, {name});
+  const auto tried = trial::run_here(root, {.resource = name, .purpose = trial::Purpose::service_change});
   service::NodeReport report{.has_passed_trial = tried.result == trial::result::passed};
   if (!report.has_passed_trial && tried.result != trial::result::skipped) report.warnings = {describe(name, tried)};
   return report;

@@ -21,12 +21,18 @@ struct StoredStart {
   std::uint32_t key = 0;
   takeover::StartEvidence evidence{};
   UserMessage trial_error{};
-  std::int64_t tried_at = 0;          ///< when the latest trial ended, with or without a result
+  std::int64_t tried_at = 0;          ///< when the latest trial began, with or without a result
   std::int64_t history_ms = 0;        ///< the event history has been applied up to this time
   std::vector<std::string> loaded{};  ///< see loaded_programs()
   std::vector<std::string> paths{};   ///< see ServiceFiles
-  std::string stamp{};                ///< of `paths`, at the latest successful start
-  RELEVO_WIRE(key, evidence, trial_error, tried_at, history_ms, loaded, paths, stamp)
+  std::string stamp{};                ///< of `paths`, when they were last compared
+  std::string content{};              ///< their digest at that time; release 0.4.0 stores none
+  std::int64_t changed_at = 0;        ///< when a change of the files or the settings was last found
+  std::uint32_t attempts = 0;         ///< the trials since the latest change or success
+  bool needs_peers = false;           ///< the latest trial of the service has failed for want of another host
+  bool was_active = false;            ///< at the latest update
+  RELEVO_WIRE(key, evidence, trial_error, tried_at, history_ms, loaded, paths, stamp, content, changed_at, attempts,
+              needs_peers, was_active)
 };
 /// The evidence by resource ID.
 using StoredStarts = std::map<std::string, StoredStart>;
@@ -45,7 +51,7 @@ Result<io::Fd> take_lock(const io::Root& root, const char* name, Clock::time_poi
 /// Returns the stored evidence. A missing or damaged file has none.
 [[nodiscard]] StoredStarts read_starts(const io::Root& root, const std::string& node);
 /// Adds the real starts from the event history, ends the evidence whose files have changed, applies `change`, and
-/// stores the result. A successful start for which `change` clears `stamp` is tied to the current files.
+/// stores the result. A start or a trial for which `change` clears `stamp` is tied to the current files.
 Result<StoredStarts> update_starts(const io::Root& root, const StartScope& scope, Clock::time_point deadline,
                                    const std::function<void(StoredStarts&)>& change = {});
 

@@ -1,20 +1,23 @@
 // Connects the plan, the sandbox and the stored evidence.
 #include "cli/diagnosis/trial/trial.hpp"
 
+#include <span>
+#include <utility>
+
 #include "cli/diagnosis/doctor/agents.hpp"
 #include "cli/diagnosis/doctor/firewall.hpp"
 #include "cli/diagnosis/doctor/listeners.hpp"
 #include "cli/diagnosis/doctor/publication.hpp"
+#include "cli/diagnosis/trial/overlap.hpp"
+#include "cli/diagnosis/trial/package_managers.hpp"
 #include "cli/diagnosis/trial/plan/plan.hpp"
-#include "cli/diagnosis/trial/sandbox/sandbox.hpp"
 #include "cli/hostd/client/client.hpp"
-#include "cli/support/resolve.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/trial.hpp"
-#include "resmgr/doctor/check_options.hpp"
+#include "resmgr/model/trial_start.hpp"
 #include "resmgr/takeover/published_checks.hpp"
 #include "resmgr/takeover/start_rules.hpp"
 
@@ -29,173 +32,292 @@ scheduler::ClusterState current_state(const cib::Document& document) {
   return scheduler::read_cluster_state(document, now.at, now.utc_offset);
 }
 
-/// A trial has no name server. If it fails after a query, the host resolves the names, and the trial runs again.
-Outcome run_with_names(Order order, Clock::time_point deadline) {
-  for (std::set<std::string> known;;) {
-    order.time_limit_ms = std::max<std::int64_t>((deadline - Clock::now()) / 1ms, 1);
-    auto outcome = run_isolated(order);
-    if (outcome.obstacle != Obstacle::none || outcome.reason.empty()) return outcome;
-    const auto count = order.host_entries.size();
-    for (const auto& name : outcome.queried_names)
-      if (known.insert(name).second && Clock::now() < deadline)
-        for (const auto& address : resolve_name(name))
-          order.host_entries.push_back(fmt::format("{} {} {}.", address, name, name));
-    if (order.host_entries.size() == count && Clock::now() < deadline) return outcome;
-  }
-}
-
-/// One trial on this node, with the static checks of the same moment.
+/// The trial of one service on this node.
 struct Attempt {
-  Plan plan;
-  std::int64_t began_ms = 0;
+  Subject subject{};
+  Plan plan{};
   Outcome outcome{};
-  std::map<std::string, relevo::doctor::ResourceFacts> facts{};
-
-  void record(doctor::StoredStarts& starts, bool is_scheduled) {
-    const auto at = began_ms / 1000;
-    for (const auto& [id, obstacle] : plan.omitted) {
-      takeover::record_obstacle(starts[id].evidence, obstacle);
-      starts[id].tried_at = at;
-    }
-    bool is_reached = true;
-    for (const auto& step : plan.order.steps) {
-      auto& stored = starts[step.resource];
-      stored.tried_at = at;
-      const bool has_failed = step.resource == outcome.failed_resource;
-      // A real start during the trial is the better evidence.
-      if (!std::exchange(is_reached, is_reached && !has_failed) || facts[step.resource].is_active ||
-          stored.evidence.at > at)
-        continue;
-      if (outcome.obstacle != Obstacle::none) {
-        takeover::record_obstacle(stored.evidence, outcome.obstacle);
-        continue;
-      }
-      // A trial can pass although a real start fails, so only an administrator's trial clears that failure.
-      if (is_scheduled && !has_failed && stored.evidence.state == takeover::StartState::start_failed) continue;
-      takeover::record_trial(stored.evidence, !has_failed, outcome.sought_peers, at);
-      stored.history_ms = std::max(stored.history_ms, began_ms);
-      stored.trial_error = has_failed ? outcome.reason : UserMessage();
-      if (has_failed) continue;
-      stored.stamp.clear();
-      if (outcome.loaded.contains(step.resource)) stored.loaded = outcome.loaded[step.resource];
-      const auto& coverage = facts[step.resource].service.coverage;
-      stored.evidence.covered = coverage.is_inconclusive ? coverage.omitted : 0;
-    }
-  }
+  UserMessage error{};                  ///< why the attempt has nothing to record
+  std::vector<ResourceCheck> checks{};  ///< the static checks that accompany it
+  bool is_omitted = false;              ///< `outcome` is that of the previous trial
 
   [[nodiscard]] NodeReport report() const {
+    if (!error.empty()) return {result::unchecked, error};
     if (outcome.obstacle != Obstacle::none)
       return {result::unchecked, msg::general::context(takeover::describe(outcome.obstacle), outcome.reason)};
     if (!outcome.reason.empty()) return {result::unchecked, outcome.reason, outcome.journal, outcome.failed_resource};
     if (!plan.omitted.empty()) return {result::unchecked, takeover::describe(plan.omitted.begin()->second)};
     if (!plan.order.steps.empty()) return {result::passed};
-    return {result::skipped, facts.empty() ? msg::trial::not_eligible() : msg::trial::already_running()};
+    return {result::skipped, checks.empty() ? msg::trial::not_eligible() : msg::trial::already_running()};
   }
 };
 
-Result<NodeReport> try_and_publish(const io::Root& root, const Request& request) {
-  const auto deadline = Clock::now() + std::chrono::milliseconds(
-                                           std::clamp<std::int64_t>(request.time_limit_ms, 1, max_time_limit / 1ms));
-  if (!root.prefix.empty()) return fail(msg::trial::other_root());
-  const auto lock = doctor::take_lock(root, "trial", deadline);
-  const auto cib = doctor::read_local_cib(root);
-  if (!cib.document || cib.node.empty()) return fail(cib.error);
-  if (!lock) return fail(msg::trial::another_trial());
-  const auto cluster = current_state(*cib.document);
-  const auto node = find_node(cluster, cib.node);
-  // Without the current configuration, the node cannot know which file systems are shared.
-  if (!node || !cib.snapshot.synced || !cib.snapshot.quorate) return fail(msg::doctor::cluster_busy());
-  const auto subject = find_subject(*cib.document, cluster, request.resource);
-  if (!subject) return pass(subject.error());
-  const auto work = doctor::plan_work(cib, cib.node);
+/// The trials of one request on this node, with the static checks of the same moment.
+class Round {
+ public:
+  Round(io::Root root, Request request) : root_(std::move(root)), request_(std::move(request)) {}
 
-  Attempt attempt{plan_trial(cluster, *node, *subject, work.scope.resources),
-                  std::chrono::system_clock::now().time_since_epoch() / 1ms};
-  const auto& steps = attempt.plan.order.steps;
-  if (!steps.empty()) attempt.outcome = run_with_names(attempt.plan.order, deadline);
+  /// Returns a report for `resource`, and then one for each of the others.
+  Result<std::vector<NodeReport>> run() {
+    const auto deadline = Clock::now() + std::chrono::milliseconds(
+                                             std::clamp<std::int64_t>(request_.time_limit_ms, 1, max_time_limit / 1ms));
+    if (!root_.prefix.empty()) return fail(msg::trial::other_root());
+    auto lock = doctor::take_lock(root_, "trial", deadline);
+    const auto cib = doctor::read_local_cib(root_);
+    if (!cib.document || cib.node.empty()) return fail(cib.error);
+    if (!lock) return fail(msg::trial::another_trial());
+    const auto cluster = current_state(*cib.document);
+    const auto node = find_node(cluster, cib.node);
+    // Without the current configuration, the node cannot know which file systems are shared.
+    if (!node || !cib.snapshot.synced || !cib.snapshot.quorate) return fail(msg::doctor::cluster_busy());
+    const auto work = doctor::plan_work(cib, cib.node);
+    request_.others.insert(request_.others.begin(), request_.resource);
+    for (const auto& name : request_.others) {
+      const auto subject = find_subject(*cib.document, cluster, name);
+      attempts_.push_back(subject ? Attempt{*subject, plan_trial(cluster, *node, *subject, work.scope.resources)}
+                                  : Attempt{.error = subject.error().reason});
+    }
+    start_resources(work.scope, std::max<std::int64_t>((deadline - Clock::now()) / 1ms, 1));
+    // A command that waits for the lock gets its turn between two scheduled trials.
+    if (request_.purpose == Purpose::schedule) lock->reset();
 
-  // The resources may have moved meanwhile. A change of their settings makes the result worthless.
-  const auto after = doctor::plan_work(doctor::read_local_cib(root), cib.node);
-  std::vector<ResourceCheck> checks;
-  for (const auto& one : work.scope.resources) {
-    const auto index = find_resource(cluster, one.id);
-    if ((!index || !subject->primitives.contains(*index)) && std::ranges::count(steps, one.id, &Step::resource) == 0)
-      continue;
-    const auto current = std::ranges::find(after.scope.resources, one.key, &ResourceCheck::key);
-    if (current == after.scope.resources.end()) return fail(msg::trial::resource_changed(one.id));
-    checks.push_back(*current);
+    // The resources may have moved meanwhile.
+    const auto after = doctor::plan_work(doctor::read_local_cib(root_), cib.node);
+    for (auto& attempt : attempts_) select_checks(cluster, work.scope, after.scope, attempt);
+    const auto published = check_and_publish(*cib.document, after);
+    std::vector<NodeReport> reports;
+    for (auto& attempt : attempts_) {
+      if (!published && attempt.error.empty() && attempt.outcome.reason.empty())
+        attempt.error = msg::trial::not_recorded(published.error().reason);
+      reports.push_back(attempt.report());
+    }
+    return reports;
   }
-  const auto limit = Clock::now() + 40s;
-  const auto listeners = doctor::find_listeners(after.scope.resources, after.virtual_addresses, limit);
-  attempt.facts = doctor::check_resources(root, checks, 2, limit);
-  const auto stored = doctor::update_starts(root, after.scope, Clock::now() + 30s,
-                                            [&](auto& starts) { attempt.record(starts, request.is_scheduled); });
-  const auto published = doctor::publish(
-      root, {.record = doctor::results_of(after, attempt.facts),
-             .listeners = listeners,
-             .firewalls = doctor::read_service_firewalls(*cib.document, after.scope.resources, Clock::now() + 15s),
-             .has_current_starts = stored.has_value()});
-  if ((!stored || !published) && attempt.outcome.reason.empty())
-    return fail(msg::trial::not_recorded(stored ? published.error().reason : stored.error().reason));
-  return attempt.report();
-}
+
+ private:
+  /// How long a health check may take if it has failed before for want of another host.
+  static constexpr std::int64_t short_check_ms = 5000;
+
+  /// Takes the outcome from the previous trial if that needed another host, and nothing has changed since.
+  static void omit_if_futile(doctor::StoredStarts& starts, Attempt& attempt) {
+    const auto& steps = attempt.plan.order.steps;
+    // An address can be shared with a service that passes.
+    const bool is_unchanged = std::ranges::all_of(steps, [&](const Step& step) {
+      return starts[step.resource].attempts > 0 || !relevo::doctor::address_parameter(step.type).empty();
+    });
+    const auto failed = std::ranges::find_if(steps, [&](const Step& step) {
+      return starts[step.resource].evidence.has_failed && starts[step.resource].needs_peers;
+    });
+    if (!is_unchanged || failed == steps.end()) return;
+    attempt.is_omitted = true;
+    attempt.outcome = {.reason = msg::trial::not_repeated(starts[failed->resource].trial_error),
+                       .failed_resource = failed->resource};
+  }
+
+  /// After a change, such a service may pass. It then needs no long wait for its health checks.
+  static Outcome run_with_short_checks(const Order& order) {
+    auto shortened = order;
+    for (auto& step : shortened.steps)
+      if (step.type == "healthcheck") step.timeout_ms = std::min(step.timeout_ms, short_check_ms);
+    auto outcome = run_overlapping({shortened}).front();
+    // A failure of another kind could be due to the short wait.
+    return outcome.failed_resource.empty() || outcome.sought_peers ? outcome : run_overlapping({order}).front();
+  }
+
+  void start_resources(const doctor::StartScope& scope, std::int64_t time_limit_ms) {
+    const bool may_omit = request_.purpose == Purpose::service_change;
+    auto starts = may_omit ? doctor::update_starts(root_, scope, Clock::now() + 30s).value_or(doctor::StoredStarts())
+                           : doctor::read_starts(root_, scope.node);
+    began_ms_ = std::chrono::system_clock::now().time_since_epoch() / 1ms;
+    std::vector<Attempt*> running;
+    std::vector<Order> orders;
+    for (auto& attempt : attempts_) {
+      auto& order = attempt.plan.order;
+      if (may_omit) omit_if_futile(starts, attempt);
+      if (order.steps.empty() || attempt.is_omitted) continue;
+      order.time_limit_ms = time_limit_ms;
+      order.is_expected_to_fail = std::ranges::any_of(
+          order.steps, [&](const Step& step) { return !step.units.empty() && starts[step.resource].needs_peers; });
+      if (may_omit && order.is_expected_to_fail) {
+        attempt.outcome = run_with_short_checks(order);
+        continue;
+      }
+      running.push_back(&attempt);
+      orders.push_back(order);
+    }
+    if (orders.empty()) return;
+    auto outcomes = run_overlapping(std::move(orders));
+    for (std::size_t i = 0; i < running.size(); ++i) running[i]->outcome = std::move(outcomes[i]);
+  }
+
+  static void select_checks(const scheduler::ClusterState& cluster, const doctor::StartScope& before,
+                            const doctor::StartScope& after, Attempt& attempt) {
+    for (const auto& one : before.resources) {
+      const auto index = find_resource(cluster, one.id);
+      if ((!index || !attempt.subject.primitives.contains(*index)) &&
+          std::ranges::count(attempt.plan.order.steps, one.id, &Step::resource) == 0)
+        continue;
+      // A change of the settings makes the result worthless.
+      const auto current = std::ranges::find(after.resources, one.key, &ResourceCheck::key);
+      if (current == after.resources.end()) {
+        attempt.error = msg::trial::resource_changed(one.id);
+        return;
+      }
+      attempt.checks.push_back(*current);
+    }
+  }
+
+  Status check_and_publish(const cib::Document& document, const doctor::LocalWork& work) {
+    std::vector<ResourceCheck> checks;
+    for (const auto& attempt : attempts_)
+      for (const auto& check : attempt.checks)
+        if (std::ranges::count(checks, check.id, &ResourceCheck::id) == 0) checks.push_back(check);
+    const auto extra_time = 2s * (std::ssize(attempts_) - 1);
+    const auto limit = Clock::now() + 40s + extra_time;
+    const auto listeners = doctor::find_listeners(work.scope.resources, work.virtual_addresses, limit);
+    facts_ = doctor::check_resources(root_, checks, 2, limit);
+    const auto stored = doctor::update_starts(root_, work.scope, Clock::now() + 30s + extra_time, [&](auto& starts) {
+      for (const auto& attempt : attempts_)
+        if (attempt.error.empty() && !attempt.is_omitted) record(attempt, starts);
+    });
+    const auto published = doctor::publish(
+        root_, {.record = doctor::results_of(work, facts_),
+                .listeners = listeners,
+                .firewalls = doctor::read_service_firewalls(document, work.scope.resources, Clock::now() + 15s),
+                .has_current_starts = stored.has_value()});
+    return stored ? published : Status(pass(stored.error()));
+  }
+
+  [[nodiscard]] takeover::TrialResult result_of(const Attempt& attempt, doctor::StoredStarts& starts) const {
+    const auto& steps = attempt.plan.order.steps;
+    takeover::TrialResult trial{.at = began_ms_ / 1000,
+                                .obstacle = attempt.outcome.obstacle,
+                                .sought_peers = attempt.outcome.sought_peers,
+                                .is_scheduled = request_.purpose == Purpose::schedule};
+    const auto failed = std::ranges::find(steps, attempt.outcome.failed_resource, &Step::resource);
+    if (failed == steps.end()) return trial;
+    trial.failed_part = static_cast<std::size_t>(failed - steps.begin());
+    // An upgrade or a deployment that began during the trial may have left the files incomplete.
+    const auto has_changed = [&](const Step& step) { return starts[step.resource].changed_at >= trial.at; };
+    if (trial.is_scheduled && (std::ranges::any_of(steps, has_changed) || is_package_manager_running()))
+      trial.obstacle = Obstacle::cancelled;
+    return trial;
+  }
+
+  void record(const Attempt& attempt, doctor::StoredStarts& starts) {
+    const auto trial = result_of(attempt, starts);
+    const auto count_attempt = [&](doctor::StoredStart& stored) {
+      stored.tried_at = trial.at;
+      ++stored.attempts;
+      // The files are listed again, so that a repair in a new file is noticed too.
+      if (!takeover::is_proven(stored.evidence)) stored.stamp.clear();
+    };
+    for (const auto& [id, obstacle] : attempt.plan.omitted) {
+      takeover::record_obstacle(starts[id].evidence, obstacle);
+      count_attempt(starts[id]);
+    }
+    const auto& steps = attempt.plan.order.steps;
+    std::vector<takeover::StartEvidence> parts;
+    parts.reserve(steps.size());
+    for (const auto& step : steps) parts.push_back(starts[step.resource].evidence);
+    const auto recorded = takeover::record_trial(parts, trial);
+    const bool needs_peers =
+        trial.failed_part && trial.sought_peers && !parts[*trial.failed_part].has_passed_without_peers;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+      const auto& id = steps[i].resource;
+      // The real start of a running resource is the better evidence.
+      if (facts_[id].is_active) continue;
+      auto& stored = starts[id];
+      stored.evidence = parts[i];
+      count_attempt(stored);
+      if (trial.obstacle == Obstacle::none) stored.needs_peers = needs_peers;
+      if (std::ranges::count(recorded, i) == 0) continue;
+      stored.history_ms = std::max(stored.history_ms, began_ms_);
+      stored.trial_error = attempt.outcome.reason;
+      if (trial.failed_part) continue;
+      stored.stamp.clear();
+      if (attempt.outcome.loaded.contains(id)) stored.loaded = attempt.outcome.loaded.at(id);
+      const auto& coverage = facts_[id].service.coverage;
+      stored.evidence.covered = coverage.is_inconclusive ? coverage.omitted : 0;
+    }
+  }
+
+  io::Root root_;
+  Request request_;
+  std::vector<Attempt> attempts_;
+  std::int64_t began_ms_ = 0;
+  std::map<std::string, relevo::doctor::ResourceFacts> facts_;
+};
 
 /// Whether a failure is a defect also depends on the results that the other nodes have published.
-void judge_failure(const doctor::LocalCib& cib, const std::string& node, NodeReport& report) {
-  if (report.failed_resource.empty() || !cib.document) return;
+void judge_failures(const io::Root& root, const std::string& node, std::vector<NodeReport>& reports) {
+  if (std::ranges::all_of(reports, [](const NodeReport& one) { return one.failed_resource.empty(); })) return;
+  const auto cib = doctor::read_local_cib(root);
+  if (!cib.document) return;
   const auto cluster = current_state(*cib.document);
-  const auto resource = find_resource(cluster, report.failed_resource);
-  const auto index = find_node(cluster, node);
-  if (resource && index && takeover::PublishedChecks(cluster).has_trial_defect(*resource, *index))
-    report.result = result::failed;
+  const auto index = find_node(cluster, node.empty() ? cib.node : node);
+  const takeover::PublishedChecks checks(cluster);
+  for (auto& report : reports)
+    if (const auto resource = find_resource(cluster, report.failed_resource);
+        resource && index && checks.has_trial_defect(*resource, *index))
+      report.result = result::failed;
+}
+
+/// Returns a report for each resource. A node of release 0.4.0 answers only for the first one of each request.
+std::vector<NodeReport> run_on_node(const io::Root& root, const std::string& node, bool is_local,
+                                    const Strings& resources, Duration time_limit) {
+  // relevo-hostd ends a request after half an hour, so a request has no more trials than the node can start at once.
+  const auto max_count = is_local ? resources.size() : time_limit > 10min ? 1 : model::max_overlapping_trials;
+  std::vector<NodeReport> reports;
+  while (reports.size() < resources.size()) {
+    const auto rest = std::span(resources).subspan(reports.size());
+    const auto names = rest.first(std::min(rest.size(), max_count));
+    const Request request{names.front(), to_ms(time_limit), {names.begin() + 1, names.end()}};
+    auto answer = is_local ? Result<NodeReport>(run_here(root, request))
+                           : hostd::client::request_each(root, hostd::ops.run_trial, {{node, request}})
+                                 .and_then([&](const auto& answers) { return answers.at(node); });
+    if (!answer) {
+      reports.resize(reports.size() + names.size(),
+                     {result::unchecked, msg::trial::request_failed(answer.error().reason)});
+      continue;
+    }
+    auto others = std::exchange(answer->others, {});
+    reports.push_back(std::move(*answer));
+    std::ranges::move(others, std::back_inserter(reports));
+  }
+  reports.resize(resources.size());
+  return reports;
 }
 
 }  // namespace
 
 NodeReport run_here(const io::Root& root, const Request& request) {
-  auto report = try_and_publish(root, request);
-  if (!report) return {result::unchecked, report.error().reason};
-  const auto cib = doctor::read_local_cib(root);
-  judge_failure(cib, cib.node, *report);
-  return *report;
+  auto answer = Round(root, request).run();
+  auto reports = answer ? std::move(*answer)
+                        : std::vector(request.others.size() + 1, NodeReport{result::unchecked, answer.error().reason});
+  judge_failures(root, "", reports);
+  auto first = reports.front();
+  first.others.assign(reports.begin() + 1, reports.end());
+  return first;
 }
 
-std::map<std::string, NodeReport> run_on_nodes(const io::Root& root, const Request& request, const Strings& nodes) {
+std::map<std::string, std::vector<NodeReport>> run_on_nodes(const io::Root& root, const Strings& resources,
+                                                            Duration time_limit, const Strings& nodes) {
+  using Reports = std::vector<NodeReport>;
   const auto local = doctor::read_local_cib(root).node;
-  doctor::Parallel<NodeReport>::Jobs jobs;
+  doctor::Parallel<Reports>::Jobs jobs;
   for (const auto& node : nodes)
-    jobs.emplace_back([=] {
-      if (node == local) return run_here(root, request);
-      const auto report =
-          hostd::client::request_each(root, hostd::ops.run_trial, {{node, request}}).and_then([&](const auto& answers) {
-            return answers.at(node);
-          });
-      return report ? *report : NodeReport{result::unchecked, msg::trial::request_failed(report.error().reason)};
-    });
-  doctor::Parallel<NodeReport> running(std::move(jobs), nodes.size(),
-                                       Clock::now() + std::chrono::milliseconds(request.time_limit_ms) + 2min);
-  std::map<std::string, NodeReport> reports;
+    jobs.emplace_back([=] { return run_on_node(root, node, node == local, resources, time_limit); });
+  // A trial can run twice: beside the others, and alone.
+  doctor::Parallel<Reports> running(
+      std::move(jobs), nodes.size(),
+      Clock::now() + time_limit * (2 * std::ssize(resources) - 1) + 2min * std::ssize(resources));
+  std::map<std::string, Reports> reports;
   for (std::size_t i = 0; i < nodes.size(); ++i)
-    reports[nodes[i]] = running.take(i).value_or(NodeReport{result::unchecked, msg::doctor::no_answer()});
-  const auto cib = doctor::read_local_cib(root);
-  for (auto& [node, report] : reports) judge_failure(cib, node, report);
+    reports[nodes[i]] =
+        running.take(i).value_or(Reports(resources.size(), {result::unchecked, msg::doctor::no_answer()}));
+  for (auto& [node, of_node] : reports) judge_failures(root, node, of_node);
   return reports;
-}
-
-void run_scheduled(const io::Root& root) {
-  using takeover::StartState;
-  const auto deadline = Clock::now() + 4min;
-  const auto cib = doctor::read_local_cib(root);
-  const auto work = doctor::plan_work(cib, cib.node);
-  const auto now = io::local_now().at.seconds;
-  for (const auto& resource : work.scope.resources) {
-    const auto interval = trial_interval(resource);
-    if (interval == 0s || resource.is_active || Clock::now() > deadline) continue;
-    const auto stored = doctor::read_starts(root, cib.node)[resource.id];
-    if (stored.evidence.state == StartState::outdated ||
-        (stored.tried_at < now && now - stored.tried_at >= interval / 1s))
-      (void)run_here(root, {.resource = resource.id, .is_scheduled = true});
-  }
 }
 
 UserMessage describe(const std::string& resource, const NodeReport& report) {

@@ -7,6 +7,7 @@
 #include "cli/support/file_stamps.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/io/local_time.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "resmgr/client/protocol.hpp"
 #include "resmgr/doctor/judge.hpp"
@@ -29,34 +30,60 @@ void DoctorRunner::watch_starts() {
     watch_timer_.after(3s * (1 + std::min(failed_refreshes_, 9)), [this] { watch_starts(); });
   };
   if (!io::file_exists(root_.resmgr_socket())) return continue_later();
-  const auto stamp = std::make_shared<std::string>();
+  struct Seen {
+    std::string stamp;
+    std::optional<std::int64_t> next_trial;
+  };
+  const auto seen = std::make_shared<Seen>();
   worker_.add(
-      [stamp, list = watched_paths_file(root_)] {
-        if (const auto paths = io::read_file(list)) *stamp = stamp_of(split(*paths, '\n'));
+      [seen, list = watched_paths_file(root_), announcement = next_trial_file(root_)] {
+        if (const auto paths = io::read_file(list)) seen->stamp = stamp_of(split(*paths, '\n'));
+        seen->next_trial = parse_int(io::read_file(announcement).value_or(""));
       },
-      [this, stamp, continue_later] {
-        if (stamp->empty() || *stamp == handled_stamp_) return continue_later();
-        run_({ops.refresh_starts, encode(Nothing{})}, {{}, [this, stamp, continue_later](const Reply& reply) {
-                                                         if (reply.ok()) handled_stamp_ = *stamp;
-                                                         // A long transition must not be slowed down by repeated reads
-                                                         // of the CIB.
-                                                         failed_refreshes_ = reply.ok() ? 0 : failed_refreshes_ + 1;
-                                                         continue_later();
-                                                       }});
+      [this, seen, continue_later] {
+        const auto next_trial = seen->next_trial.value_or(INT64_MAX);
+        // At the announced time, the refresh decides again whether the trial is due.
+        const bool has_waited = next_trial != 0 && next_trial <= io::local_now().at.seconds;
+        if (!has_waited && (seen->stamp.empty() || seen->stamp == handled_stamp_)) {
+          if (next_trial == 0) run_due_trials();
+          return continue_later();
+        }
+        const auto done = [this, seen, continue_later](const Reply& reply) {
+          if (reply.ok()) handled_stamp_ = seen->stamp;
+          // A long transition must not be slowed down by repeated reads of the CIB.
+          failed_refreshes_ = reply.ok() ? 0 : failed_refreshes_ + 1;
+          continue_later();
+        };
+        run_({ops.refresh_starts, encode(Nothing{})}, {{}, done});
       });
+}
+
+void DoctorRunner::run_due_trials() {
+  // A trial that cannot even be recorded stays due, and must not keep the node busy.
+  constexpr auto min_pause = 20s;
+  if (is_checking_ || std::chrono::steady_clock::now() < next_trials_) return;
+  is_checking_ = true;
+  const auto done = [this, min_pause](const Reply&) {
+    is_checking_ = false;
+    next_trials_ = std::chrono::steady_clock::now() + min_pause;
+  };
+  // The static checks run first, because a verdict needs them too.
+  run_({ops.run_periodic_checks, encode(PeriodicChecks{false})}, {{}, done});
 }
 
 void DoctorRunner::run_periodic_checks() {
   constexpr int runs_per_full_check = 6;
   timer_.after(interval_, [this] { run_periodic_checks(); });
-  if (is_checking_ || !io::file_exists(root_.resmgr_socket())) return;
+  if (!io::file_exists(root_.resmgr_socket())) return;
+  // Frequent trials must not postpone the full check.
   runs_until_full_ = std::max(runs_until_full_ - 1, 0);
+  if (is_checking_) return;
   is_checking_ = true;
   run_({ops.run_periodic_checks, encode(PeriodicChecks{runs_until_full_ == 0})},
-       {{}, [this](const Reply& reply) {
+       {{}, [this, is_full = runs_until_full_ == 0](const Reply& reply) {
           is_checking_ = false;
           // A full check that found the cluster busy is repeated by the next run.
-          if (reply.ok() && runs_until_full_ == 0) runs_until_full_ = runs_per_full_check;
+          if (reply.ok() && is_full) runs_until_full_ = runs_per_full_check;
         }});
 }
 

@@ -27,6 +27,8 @@ class DoctorRunner {
   void run_periodic_checks();
   /// Refreshes the evidence of starts when the event history or a file of a service has changed.
   void watch_starts();
+  /// Runs the trials that a change has made due, without waiting for the next periodic run.
+  void run_due_trials();
   /// Equal requests that overlap share one run. At most `max_runs` different ones run at once.
   void run_checks(const OperationRow& operation, const CheckSelection& selection, std::size_t max_runs,
                   const Responder& responder);
@@ -37,6 +39,7 @@ class DoctorRunner {
   io::Timer timer_, watch_timer_;
   io::Worker worker_;
   std::string handled_stamp_;
+  std::chrono::steady_clock::time_point next_trials_;  ///< the earliest time for run_due_trials()
   int runs_until_full_ = 0, failed_refreshes_ = 0;
   bool is_checking_ = false;
   std::map<std::string, std::vector<Responder>> waiting_;  ///< by the operation and the selection

@@ -37,8 +37,10 @@ struct Order {
   Strings mount_points{};   ///< of the cluster's file systems
   Strings host_entries{};   ///< further lines for /etc/hosts
   std::int64_t time_limit_ms = 0;
-  std::uint64_t memory_limit = 0;  ///< in bytes, including the files that the trial writes
-  RELEVO_WIRE(steps, stopped_units, mount_points, host_entries, time_limit_ms, memory_limit)
+  std::uint64_t memory_limit = 0;    ///< in bytes, including the files that the trial writes
+  std::size_t overlap = 1;           ///< how many trials share the limits of the node
+  bool is_expected_to_fail = false;  ///< the previous trial has failed for want of another host
+  RELEVO_WIRE(steps, stopped_units, mount_points, host_entries, time_limit_ms, memory_limit, overlap)
 };
 
 /// What has happened. The trial has passed if `reason` is empty.
@@ -53,7 +55,7 @@ struct Outcome {
   RELEVO_WIRE(obstacle, reason, failed_resource, sought_peers, queried_names, journal, loaded)
 };
 
-/// The limit on the processes and threads of a trial.
-inline constexpr std::size_t max_tasks = 2048;
+/// Returns the limit on the processes and threads of a trial.
+[[nodiscard]] inline std::size_t max_tasks(const Order& order) { return 2048 / order.overlap; }
 
 }  // namespace relevo::cli::trial

@@ -64,23 +64,26 @@ Result<Subject> find_subject(const cib::Document& document, const ClusterState& 
   return Subject{*id, {primitives.begin(), primitives.end()}};
 }
 
-Strings all_subjects(const cib::Document& document, const ClusterState& cluster) {
-  Strings names;
+std::vector<Subject> all_subjects(const cib::Document& document, const ClusterState& cluster) {
+  std::vector<Subject> subjects;
   std::set<ResourceIndex> covered;
+  std::set<std::string> groups;
   for (const auto& service : service::find_services(document)) {
-    names.push_back(service.definition.name);
-    covered.merge(subject_of(cluster, service).primitives);
+    const auto& subject = subjects.emplace_back(subject_of(cluster, service));
+    covered.insert(subject.primitives.begin(), subject.primitives.end());
     if (const auto gateway = find_resource(cluster, service.gateway_id)) covered.insert(*gateway);
+    groups.insert({service.group_id, service.clone_id});
   }
   for (const auto index : cluster.resources.indexes()) {
-    const auto& resource = cluster.resources[index];
-    if (covered.contains(index) || !takeover::is_service(resource)) continue;
-    const std::string top(cluster.resources[top_of(cluster, index)].id);
+    if (covered.contains(index) || !takeover::is_service(cluster.resources[index])) continue;
     // A resource that was added to the group of a service is not a part of that service.
-    const auto name = service::find_service(document, top) ? std::string(resource.id) : top;
-    if (!service::is_listed(names, name)) names.push_back(name);
+    const auto top = top_of(cluster, index);
+    const auto chosen = groups.contains(std::string(cluster.resources[top].id)) ? index : top;
+    const auto primitives = primitives_of(cluster, chosen);
+    subjects.push_back({std::string(cluster.resources[chosen].id), {primitives.begin(), primitives.end()}});
+    covered.insert(primitives.begin(), primitives.end());
   }
-  return names;
+  return subjects;
 }
 
 Plan plan_trial(const ClusterState& cluster, scheduler::NodeIndex node, const Subject& subject,

@@ -16,8 +16,8 @@ struct Subject {
 /// Returns the service or resource with this name. A part of a service selects the whole service. Errors: not_found.
 Result<Subject> find_subject(const cib::Document& document, const scheduler::ClusterState& cluster,
                              const std::string& name);
-/// Returns the names of all services and other top-level resources. One without a trial still gets its static checks.
-[[nodiscard]] Strings all_subjects(const cib::Document& document, const scheduler::ClusterState& cluster);
+/// Returns all services and other top-level resources. One without a trial still gets its static checks.
+[[nodiscard]] std::vector<Subject> all_subjects(const cib::Document& document, const scheduler::ClusterState& cluster);
 
 /// The work of one node. It is empty if the subject runs there, is disabled, or may not run there.
 struct Plan {

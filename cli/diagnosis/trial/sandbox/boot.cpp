@@ -63,13 +63,14 @@ void configure_systemd(const Setup& setup, const Order& order) {
 }
 
 /// Every ID maps to itself, so the files keep their owners. The process loses all capabilities over the host.
-void drop_privileges(const Setup& setup, int channel) {
+void drop_privileges(const Setup& setup, const Order& order, int channel) {
   setup.require(::unshare(CLONE_NEWUSER) == 0, "user namespace");
   char byte = mapping_request;
   setup.require(::write(channel, &byte, 1) == 1 && ::read(channel, &byte, 1) == 1, "uid_map");
-  // The kernel also charges these to root on the host.
-  setup.require(write_text("/proc/sys/user/max_inotify_instances", "32") &&
-                    write_text("/proc/sys/user/max_inotify_watches", "4096"),
+  // The kernel also charges these to root on the host, which has 128 instances by default.
+  const auto instances = std::min<std::size_t>(32, 80 / order.overlap);
+  setup.require(write_text("/proc/sys/user/max_inotify_instances", std::to_string(instances)) &&
+                    write_text("/proc/sys/user/max_inotify_watches", std::to_string(4096 / order.overlap)),
                 "inotify limits");
   setup.require(::unshare(CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWIPC | CLONE_NEWUTS) == 0, "network namespace");
 }
@@ -100,7 +101,7 @@ void boot(const Order& order, const relevo::doctor::LocalMounts& mounts, const s
   configure_systemd(setup, order);
   network.write_files(order.host_entries);
   files.apply_flags();
-  drop_privileges(setup, channel);
+  drop_privileges(setup, order, channel);
   network.configure();
 
   // The observer still runs the host's program file. This keeps other processes from opening it through /proc.

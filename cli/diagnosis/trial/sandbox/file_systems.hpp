@@ -9,6 +9,11 @@ namespace relevo::cli::trial {
 /// The directory on the host through which the processes of a trial communicate.
 inline constexpr const char* trial_directory = "/run/relevo/trial";
 
+/// Returns the file `order` or `outcome` of a slot.
+[[nodiscard]] inline std::string trial_file(const char* name, std::size_t slot) {
+  return fmt::format("{}/{}-{}", trial_directory, name, slot);
+}
+
 /// Returns how many bytes a trial may write.
 [[nodiscard]] inline std::uint64_t scratch_limit(const Order& order) { return order.memory_limit / 2; }
 

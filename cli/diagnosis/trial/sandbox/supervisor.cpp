@@ -22,7 +22,7 @@
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/trial.hpp"
 #include "resmgr/client/protocol.hpp"
-#include "resmgr/unit_guard/guard.hpp"
+#include "resmgr/model/trial_start.hpp"
 
 namespace relevo::cli::trial {
 namespace {
@@ -123,10 +123,8 @@ class Supervisor {
   }
 
   [[nodiscard]] UserMessage cancellation() const {
-    // The cluster writes the drop-in before it starts a unit, and systemd creates the link for any start.
     for (const auto& unit : order_.stopped_units)
-      for (const auto& path : {unit_guard::drop_in_path(unit), "/run/systemd/units/invocation:" + unit})
-        if (struct stat file{}; ::lstat(path.c_str(), &file) == 0) return msg::trial::real_start(unit);
+      if (has_real_start(unit)) return msg::trial::real_start(unit);
     const auto current = parse_mount_table(content_of("/proc/self/mountinfo"));
     for (const auto& mount : mounts_.local)
       if (mount.source.starts_with("/dev/") && std::ranges::count(current, mount.device, &Mount::device) == 0)
@@ -150,7 +148,8 @@ class Supervisor {
     auto tasks = parse_uint(
         trim(content_of(cgroup_ + (io::file_exists(cgroup_ + "/pids.peak") ? "/pids.peak" : "/pids.current"))));
     if (!tasks) tasks = total_of(cgroup_, "Threads:");
-    return *tasks >= max_tasks * 3 / 4 ? msg::trial::task_limit(max_tasks * 3 / 4) : UserMessage();
+    const auto task_limit = max_tasks(order_) * 3 / 4;
+    return *tasks >= task_limit ? msg::trial::task_limit(task_limit) : UserMessage();
   }
 
   /// Finds the limits that show only in the way in which the service has failed.
@@ -178,15 +177,17 @@ class Supervisor {
 }  // namespace
 
 bool supervise() {
-  const std::string directory = trial_directory;
-  const auto order = resmgr::read_json(content_of(directory + "/order"));
-  for (const auto& line : split(content_of("/proc/self/cgroup"), '\n')) {
-    if (!order || !line.starts_with("0::") || !line.ends_with(std::string("/") + model::trial_unit)) continue;
-    // The path of this program cannot be found after pivot_root.
-    (void)io::installation();
-    const auto outcome = Supervisor(hostd::decode<Order>(*order), "/sys/fs/cgroup" + line.substr(3)).run();
-    return io::write_file_durably(directory + "/outcome", resmgr::write_json(hostd::encode(outcome)), 0600).has_value();
-  }
+  for (const auto& line : split(content_of("/proc/self/cgroup"), '\n'))
+    for (std::size_t slot = 0; slot < model::max_overlapping_trials; ++slot) {
+      if (!line.starts_with("0::") || !line.ends_with("/" + model::trial_unit_of(slot))) continue;
+      const auto order = resmgr::read_json(content_of(trial_file("order", slot)));
+      if (!order) return false;
+      // The path of this program cannot be found after pivot_root.
+      (void)io::installation();
+      const auto outcome = Supervisor(hostd::decode<Order>(*order), "/sys/fs/cgroup" + line.substr(3)).run();
+      return io::write_file_durably(trial_file("outcome", slot), resmgr::write_json(hostd::encode(outcome)), 0600)
+          .has_value();
+    }
   return false;
 }
 

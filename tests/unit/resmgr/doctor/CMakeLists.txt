@@ -1,1 +1,1 @@
-relevo_test(unit_doctor SOURCES test_containers.cpp test_data_search.cpp test_doctor.cpp test_firewall_rules.cpp test_host_security.cpp test_local_data.cpp test_service.cpp test_starts.cpp test_storage.cpp DEPS relevo_resmgr_doctor relevo_resmgr_cib_attributes)
+relevo_test(unit_doctor SOURCES test_containers.cpp test_data_search.cpp test_doctor.cpp test_firewall_rules.cpp test_host_security.cpp test_local_data.cpp test_service.cpp test_starts.cpp test_storage.cpp test_trial_verdicts.cpp DEPS relevo_resmgr_doctor relevo_resmgr_cib_attributes)

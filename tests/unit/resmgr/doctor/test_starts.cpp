@@ -1,18 +1,46 @@
 // Tests for the evidence of starts, and for the file systems that a trial may use.
 #include <catch2/catch.hpp>
 
+#include "common/base/rng.hpp"
 #include "common/message/codes/change.hpp"
 #include "common/message/codes/event.hpp"
 #include "resmgr/doctor/file_comments.hpp"
 #include "resmgr/doctor/local_mounts.hpp"
 #include "resmgr/doctor/start_history.hpp"
 #include "resmgr/takeover/start_rules.hpp"
+#include "resmgr/takeover/verdict.hpp"
 
 namespace relevo::doctor {
 namespace {
 
+using takeover::Obstacle;
 using takeover::StartEvidence;
 using takeover::StartState;
+using takeover::Verdict;
+using Parts = std::vector<StartEvidence>;
+
+/// Records the trial of a service that has only one resource.
+void record_trial(StartEvidence& start, bool has_passed, bool sought_peers, std::int64_t at) {
+  Parts parts{start};
+  takeover::TrialResult trial{.at = at, .sought_peers = sought_peers};
+  if (!has_passed) trial.failed_part = 0;
+  takeover::record_trial(parts, trial);
+  start = parts.front();
+}
+
+/// Returns the verdict for each part on each node.
+std::vector<Verdict> verdicts_of(const std::vector<Parts>& nodes) {
+  std::vector<Verdict> verdicts;
+  for (const auto& parts : nodes)
+    for (std::size_t i = 0; i < parts.size(); ++i) {
+      Parts all;
+      for (const auto& other : nodes) all.push_back(other[i]);
+      verdicts.push_back(is_proven(parts[i])        ? Verdict::ready
+                         : is_defect(parts[i], all) ? Verdict::blocked
+                                                    : Verdict::unchecked);
+    }
+  return verdicts;
+}
 
 TEST_CASE("configuration files that differ only in comments have the same settings") {
   const std::string plain = "listen 80;\n  root /srv;\n";
@@ -33,7 +61,40 @@ TEST_CASE("a failed trial is a defect only if the same trial has passed before o
   record_obstacle(here, takeover::Obstacle::limit);
   CHECK(is_defect(here, {here, elsewhere}));
   record_trial(here, false, true, 2);
+  CHECK(is_defect(here, {here, elsewhere}));
+  record_trial(here, true, false, 3);
+  record_trial(here, false, true, 4);
   CHECK_FALSE(is_defect(here, {here, elsewhere}));
+}
+
+TEST_CASE("a trial that does not pass improves no verdict, and one without a result changes none") {
+  for (std::uint64_t seed = 0; seed < 500; ++seed) {
+    INFO("seed " << seed);
+    Rng rng(seed);
+    const auto count = 1 + rng.below(4);
+    std::vector nodes(2, Parts(count));
+    for (std::int64_t at = 1; at <= 40; ++at) {
+      auto& parts = nodes[rng.below(2)];
+      if (auto& part = parts[rng.below(count)]; rng.chance(1, 4))
+        record_start(part, rng.chance(3, 4), at);
+      else if (is_proven(part) && rng.chance(1, 3))
+        part.state = StartState::outdated;
+      takeover::TrialResult trial{.at = at, .sought_peers = rng.chance(1, 3), .is_scheduled = rng.chance(1, 2)};
+      if (rng.chance(2, 3)) trial.failed_part = rng.below(count);
+      if (rng.chance(1, 3)) trial.obstacle = static_cast<Obstacle>(rng.between(1, 6));
+      const auto before = verdicts_of(nodes);
+      takeover::record_trial(parts, trial);
+      const auto after = verdicts_of(nodes);
+      if (trial.obstacle == Obstacle::cancelled || trial.obstacle == Obstacle::limit)
+        REQUIRE(after == before);
+      else if (trial.failed_part || trial.obstacle != Obstacle::none)
+        REQUIRE(std::ranges::equal(after, before, std::greater_equal()));
+      else
+        REQUIRE(std::ranges::all_of(parts, [&](const StartEvidence& one) {
+          return (is_proven(one) && one.at == at) || (trial.is_scheduled && one.state == StartState::start_failed);
+        }));
+    }
+  }
 }
 
 TEST_CASE("a real start outweighs a trial that is known not to suit the service") {

@@ -1,1 +1,1 @@
-relevo_test(unit_trial_journal SOURCES test_journal_lines.cpp DEPS relevo_cli_diagnosis_trial_plan)
+relevo_test(unit_trial_journal SOURCES test_journal_lines.cpp test_schedule.cpp DEPS relevo_cli_diagnosis_trial_plan)
