@@ -9,6 +9,7 @@
 #include "cli/plans/service/preconditions.hpp"
 #include "cli/plans/service/rollout.hpp"
 #include "cli/plans/service/summary.hpp"
+#include "cli/plans/service/trial_schedule.hpp"
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/doctor.hpp"
@@ -16,8 +17,10 @@
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_placement.hpp"
 #include "common/message/codes/service_update.hpp"
+#include "common/message/codes/trial.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/model/kill_after.hpp"
+#include "resmgr/model/trial_start.hpp"
 #include "resmgr/model/unit_name.hpp"
 #include "resmgr/procedure/failed_action.hpp"
 
@@ -90,6 +93,7 @@ class Update final : public procedure::StepMachine {
     inspecting,
     connecting,
     trying,
+    scheduling,
     reverting,
     restoring
   };
@@ -119,8 +123,9 @@ class Update final : public procedure::StepMachine {
       case Stage::connecting:
         return finish(state, reports());
       case Stage::trying:
-        summary_.add_trials(reports());
-        return {};
+        return after_trials(state, reports());
+      case Stage::scheduling:
+        return after_scheduling(state, outcome);
       case Stage::reverting:
         return continue_revert(state, outcome);
       case Stage::restoring:
@@ -411,7 +416,40 @@ class Update final : public procedure::StepMachine {
       summary_.info.push_back(msg::service_update::kills_after_check(name(), delay));
     if (prediction_.lacks_fencing && !wanted_.definition.everywhere)
       summary_.warnings.push_back(msg::service::unfenced());
-    return ask_nodes(Stage::trying, NodeAction::trial);
+    return changes_only_stop_timeout() ? Step{} : ask_nodes(Stage::trying, NodeAction::trial);
+  }
+
+  /// A trial never stops a unit, so it cannot test this timeout.
+  [[nodiscard]] bool changes_only_stop_timeout() const {
+    return !request_.stop_timeout.empty() &&
+           request_ == Request{.service = request_.service, .stop_timeout = request_.stop_timeout};
+  }
+
+  Step after_trials(const Observation& state, const NodeReports& reports) {
+    summary_.add_trials(reports);
+    conflicts_ = 0;
+    const bool has_passed = std::ranges::any_of(reports, [](const auto& one) { return one.second.has_passed_trial; });
+    return has_passed ? schedule_trials(state) : Step{};
+  }
+
+  Step schedule_trials(const Observation& state) {
+    // Another client may have changed or removed the service during the trial.
+    const auto service = find_service(state.document(), name());
+    if (!service) return {};
+    auto operations = default_trial_schedule(state.document(), *service, state.now());
+    stage_ = Stage::scheduling;
+    return operations.empty() ? Step{} : commit_step_for(std::move(operations));
+  }
+
+  /// The service works without the schedule, so a failure is only a warning.
+  Step after_scheduling(const Observation& state, const Outcome& outcome) {
+    if (should_retry(outcome, conflicts_)) return schedule_trials(state);
+    if (outcome.has_succeeded())
+      summary_.info.push_back(msg::trial::scheduled(wanted_.unit_id, model::default_trial_interval));
+    else
+      summary_.warnings.push_back(msg::trial::not_scheduled(
+          outcome.cause().reason, msg::trial::fix_schedule(wanted_.unit_id, model::default_trial_interval)));
+    return {};
   }
 
   Step revert(const Observation& state, const Error& cause) {

@@ -24,6 +24,7 @@
 #include "resmgr/model/service_attribute.hpp"
 #include "resmgr/model/service_units.hpp"
 #include "resmgr/model/start_alone.hpp"
+#include "resmgr/model/trial_start.hpp"
 #include "resmgr/model/vip_score.hpp"
 #include "resmgr/scheduler/input/evaluated.hpp"
 
@@ -321,6 +322,18 @@ class ServiceWriter {
       kept_.push_back(unit.id);
     }
     sort_members(parent, unit_ids_);
+    keep_trial_interval();
+  }
+
+  /// The interval applies to the whole service, so it must outlast the unit that has it.
+  void keep_trial_interval() {
+    const auto interval_of = [&](const std::string& id) {
+      return cib::ResourceView(element(id)).own_meta(model::trial_interval_attribute);
+    };
+    if (std::ranges::any_of(unit_ids_, [&](const auto& id) { return !interval_of(id).empty(); })) return;
+    for (const auto& unit : current_.units)
+      if (const auto interval = interval_of(unit.id); !interval.empty())
+        return set_meta(element(unit_ids_.front()), {{model::trial_interval_attribute, interval}});
   }
 
   void write_file_system() {

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests trial starts and the readiness that rests on them. Usage: trial.py evidence|limits|findings
+"""Tests trial starts and the readiness that rests on them. Usage: trial.py evidence|limits|findings|renewal
 
 tests/guests/trial_isolation.py tests the isolation, because a lab host does not confine root.
 """
@@ -10,6 +10,14 @@ from labkit import BIN, VIP, Lab, expect, main, wait_until
 from skips import need_program
 from systemd_lab import is_active, shell, unit_property, wait_idle, write_file
 from trial_lab import ACTIVE, NODES, STANDBY, findings, on_both, pair, readiness, trial, wait_readiness
+
+# Locks the file as apt does.
+HOLD_LOCK = """import fcntl, signal, subprocess
+lock = open("/var/lib/dpkg/lock-frontend", "w")
+fcntl.lockf(lock, fcntl.LOCK_EX)
+subprocess.run(["systemd-notify", "--ready"], check=True)
+signal.pause()
+"""
 
 
 def add_unit(lab: Lab, name: str, preparation: str = "true", program: str = "/bin/sleep infinity") -> None:
@@ -31,10 +39,13 @@ def evidence(lab: Lab) -> None:
     wait_readiness(lab, "nginx-check", "ready", "trial start <1 min ago")
     expect(unit_property(lab, STANDBY, "nginx", "ActiveEnterTimestampMonotonic") == "0", "the host has not started the unit")
     expect(not findings(lab), "the doctor finds nothing")
+    # The following steps decide themselves when a trial runs.
+    shell(lab, ACTIVE, "relevo resource meta nginx relevo-trial-interval=0")
 
     shell(lab, STANDBY, "mv /var/www/html /var/www/moved")
     expect(trial(lab, "nginx")["result"] == "failed", "a trial that has passed before shows a defect")
-    wait_readiness(lab, "nginx-check", "blocked", "takeover.start")
+    for part in ("nginx-check", "nginx"):
+        wait_readiness(lab, part, "blocked", "takeover.start")
     expect("nginx-check may fail" in shell(lab, ACTIVE, f"relevo node standby {ACTIVE} --plan"), "the preview warns")
     expect(any(line.startswith("FAIL takeover.start") and "404" in line for line in findings(lab)), "the doctor gives the cause")
 
@@ -44,7 +55,7 @@ def evidence(lab: Lab) -> None:
     shell(lab, STANDBY, "mv /var/www/moved /var/www/html; relevo resource meta nginx relevo-trial-interval=1s")
     run_periodic_checks(lab)
     expect("the last start" in readiness(lab, "nginx-check"), "a scheduled trial does not clear the failed start")
-    shell(lab, STANDBY, "relevo drill nginx --kind trial")
+    shell(lab, STANDBY, "relevo resource meta nginx relevo-trial-interval=0; relevo drill nginx --kind trial")
     lab.lab("power-off", STANDBY)
     wait_readiness(lab, "nginx", "blocked")
     lab.lab("power-on", STANDBY)
@@ -59,10 +70,30 @@ def evidence(lab: Lab) -> None:
     expect("new.conf" not in "".join(findings(lab)), "a file can be exempt")
     run_periodic_checks(lab)
     wait_readiness(lab, "nginx-check", "ready")
-    shell(lab, STANDBY, "touch /var/lib/dpkg/info/nginx-common.list")
+    shell(lab, STANDBY, "relevo resource meta nginx relevo-trial-interval=0; touch /var/lib/dpkg/info/nginx-common.list")
     wait_readiness(lab, "nginx", "unchecked", "have changed")
     shell(lab, ACTIVE, "relevo service move nginx")
     wait_readiness(lab, "nginx", "ready", "real start")
+
+
+def trial_units(lab: Lab) -> list[str]:
+    listed: str = shell(lab, STANDBY, "systemctl list-units --plain --no-legend --state=active 'relevo-trial*.service'")
+    return [line.split()[0] for line in listed.splitlines()]
+
+
+def overlapping_trials(lab: Lab) -> None:
+    """The trial of `app` must hang when this is called."""
+    add_unit(lab, "other", "test $(stat -fc %%T /run) = tmpfs || sleep 78")
+    with ThreadPoolExecutor(1) as thread:
+        output = thread.submit(shell, lab, ACTIVE, f"relevo drill --all --kind trial --to {STANDBY}", check=False)
+        wait_until("both trials run at once", lambda: shell(lab, STANDBY, "pgrep -xf 'sleep 77' && pgrep -xf 'sleep 78' && echo both", check=False).endswith("both"), 60, 0.2)
+        limits_in_bytes = [int(unit_property(lab, STANDBY, unit, "MemoryMax")) for unit in trial_units(lab)]
+        expect(len(limits_in_bytes) >= 2 and sum(limits_in_bytes) <= 4 << 30, "the trials share one memory limit")
+        shell(lab, STANDBY, f"{BIN}/../ocf/resource.d/relevo/healthcheck check-once 'process sleep' && exit 2 || [ $? = 1 ]")
+        shell(lab, ACTIVE, f"relevo resource ban other {ACTIVE}.example.com --wait=60")
+        expect(output.result().count("cancelled: other.service has started") >= 2, "one real start cancels all trials")
+    expect(not trial_units(lab), "no trial remains")
+    shell(lab, ACTIVE, "relevo resource delete other")
 
 
 def limits(lab: Lab) -> None:
@@ -90,6 +121,7 @@ def limits(lab: Lab) -> None:
     expect(is_unchecked("app", "/var/share"), "a service that looks for data on network storage is unchecked")
     shell(lab, STANDBY, "echo 'test $(stat -fc %T /run) = tmpfs || sleep 77' > /var/tmp/step")
     expect(is_unchecked("app", "more than 3 seconds", "--timeout 3s"), "a trial that reaches its time limit is unchecked")
+    overlapping_trials(lab)
     with ThreadPoolExecutor(1) as thread:
         cancelled = thread.submit(is_unchecked, "app", "cancelled")
         wait_until("the trial runs", lambda: shell(lab, STANDBY, "pgrep -xf 'sleep 77'", check=False), 60, 0.2)
@@ -134,10 +166,31 @@ def static_findings(lab: Lab) -> None:
     wait_readiness(lab, "nginx", "ready")
 
 
+def renewal(lab: Lab) -> None:
+    on_both(lab, "echo ok > /var/www/html/index.html")
+    added = shell(lab, ACTIVE, f"relevo service add nginx --vip {VIP} --http /index.html")
+    expect("repeats the trial every 24h" in added, f"a passed trial gives the service a schedule\n{added}")
+    wait_readiness(lab, "nginx-check", "ready")
+    on_both(lab, "cd /etc/nginx; cp -a nginx.conf /tmp/same; mv /tmp/same nginx.conf; touch mime.types")
+    findings(lab)
+    expect(readiness(lab, "nginx").startswith("ready"), "a file with the same content, owner and mode is no change")
+
+    write_file(lab, STANDBY, "/run/hold-lock.py", HOLD_LOCK)
+    shell(lab, STANDBY, "systemd-run --unit package-manager --service-type=notify -p NotifyAccess=all python3 /run/hold-lock.py")
+    on_both(lab, "echo 'client_max_body_size 5m;' > /etc/nginx/conf.d/size.conf")
+    shell(lab, ACTIVE, "systemctl reload nginx")
+    wait_readiness(lab, "nginx", "unchecked", "have changed")
+    run_periodic_checks(lab)
+    expect("have changed" in readiness(lab, "nginx"), "a scheduled trial waits for the package manager")
+    shell(lab, STANDBY, "systemctl stop package-manager")
+    wait_until("the service is ready again without a command", lambda: readiness(lab, "nginx-check").startswith("ready"), 600, 1)
+    expect(readiness(lab, "nginx").startswith("ready"), "the unit is ready too")
+
+
 def test() -> None:
     need_program(*(("dnsmasq", "dnsmasq-base") if sys.argv[1] == "limits" else ("nginx", "nginx-light")))
     with pair() as lab:
-        {"evidence": evidence, "limits": limits, "findings": static_findings}[sys.argv[1]](lab)
+        {"evidence": evidence, "limits": limits, "findings": static_findings, "renewal": renewal}[sys.argv[1]](lab)
 
 
 main(test)

@@ -19,6 +19,7 @@
 #include "resmgr/cib/quorum_exemptions.hpp"
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
+#include "resmgr/edit/pairs.hpp"
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/forecast/forecast.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
@@ -168,6 +169,40 @@ TEST_CASE("An invalid option of a service is reported with its name") {
   for (const auto* directory : {"/", "//etc/", "/srv/../etc", "srv"})
     CHECK(mistake({.device = "/dev/sdb", .directory = directory, .fstype = "xfs"}) == "directory");
   CHECK(mistake({.device = "/dev/sdb", .directory = "/srv", .fstype = "xfs", .everywhere = true}) == "everywhere");
+}
+
+TEST_CASE("A service gets a schedule of trials after a pass, and keeps the administrator's own value") {
+  SimulatedCluster cluster;
+  const auto interval = [&] {
+    return cib::ResourceView(resource_element(cluster.document, cluster.app().unit_id))
+        .own_meta("relevo-trial-interval");
+  };
+  const auto set_interval = [&](const std::string& id, const char* value) {
+    const edit::Draft draft(cluster.document);
+    edit::update_block(draft, resource_element(draft.document(), id), "meta_attributes",
+                       {{"relevo-trial-interval", value}});
+    apply_to(cluster.document, draft.operations());
+  };
+  cluster.change({.vip = "192.0.2.20", .name = "app", .units = {"db", "app"}});
+  CHECK(interval().empty());
+  cluster.reports["n2"].has_passed_trial = true;
+
+  SECTION("a change of only the stop timeout has no trial") {
+    cluster.change({.service = "app", .stop_timeout = "20s"});
+    CHECK(interval().empty());
+    cluster.change({.service = "app", .tcp = "80", .stop_timeout = "30s"});
+    CHECK(interval() == "24h");
+  }
+  SECTION("a value on the group counts") {
+    set_interval(cluster.app().group_id, "0");
+    cluster.change({.service = "app"});
+    CHECK(interval().empty());
+  }
+  SECTION("a value outlasts the unit that had it") {
+    set_interval(cluster.app().unit_id, "0");
+    cluster.change({.service = "app", .remove_units = {"db"}});
+    CHECK(interval() == "0");
+  }
 }
 
 TEST_CASE("Every kind of service is found again, and its removal restores the configuration") {
