@@ -114,8 +114,10 @@ class Assessment {
     });
     auto no_target = is_promoted ? msg::takeover::no_promotion_target() : msg::takeover::no_target();
     if (!has_other_node) return no_target;
-    if (!outcome.has_quorum && cluster_.options.no_quorum != scheduler::QuorumPolicy::ignore &&
-        needs != scheduler::Requires::nothing && (outcome.reset.empty() || outcome.unfenced.empty()))
+    // With a quorum device or a tie-breaker, relevo-start-alone does not exempt a resource from quorum.
+    const bool needs_quorum = needs != scheduler::Requires::nothing || outcome.quorum_loss == QuorumLoss::stops_all;
+    if (!outcome.has_quorum && cluster_.options.no_quorum != scheduler::QuorumPolicy::ignore && needs_quorum &&
+        (outcome.reset.empty() || outcome.unfenced.empty()))
       return outcome.needs_arbiter ? missing_vote(node.name) : msg::takeover::quorum_lost(node.name);
     if (!outcome.unfenced.empty() && needs >= scheduler::Requires::fencing) {
       const auto own = outcome.unfenced.find(std::string(node.name));

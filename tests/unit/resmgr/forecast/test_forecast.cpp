@@ -145,7 +145,8 @@ TEST_CASE("forecast: votes are counted as the membership daemon counts them") {
 }
 
 TEST_CASE("forecast: with a witness, the survivor must hold the vote or be able to claim it") {
-  TestCluster cluster(2, service("a"));
+  // With a witness, this attribute does not exempt the resource from quorum.
+  TestCluster cluster(2, service("a", {{"relevo-start-alone", GENERATE("false", "true")}}));
   cluster.config->quorum.two_node = false;
   cluster.config->quorum.device.configured = true;
   cluster.config->quorum.device.witness.emplace();
