@@ -7,6 +7,7 @@
 
 #include "cli/plans/service/status.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/comparison.hpp"
 #include "common/message/codes/local_data.hpp"
 
 namespace relevo::cli::reports {
@@ -65,6 +66,20 @@ std::string failover_phrase(const SummaryEntry& entry, const std::vector<forecas
   return fmt::format(", failover{} is unchecked", worst->target.empty() ? "" : target);
 }
 
+/// Adds each finding once, although the resources of an entry share those about a whole node.
+void add_comparison_notes(const SummaryEntry& entry, const std::vector<forecast::Readiness>& failover,
+                          std::vector<std::string>& problems) {
+  for (const auto& one : failover) {
+    if (!entry.resources.contains(one.resource)) continue;
+    auto notes = one.comparison_notes;
+    // The first line gives only the reason of the worst resource.
+    if (one.reason.is(msg::comparison::with_remedy)) notes.insert(notes.begin(), one.reason);
+    for (const auto& note : texts_of(notes))
+      if (std::ranges::none_of(problems, [&](const auto& line) { return line.ends_with(note); }))
+        problems.push_back("Note: " + note);
+  }
+}
+
 void add_failures(const SummaryEntry& entry, const status::ClusterView& cluster, std::vector<std::string>& problems) {
   const status::FailedAction* last = nullptr;
   for (const auto& failure : cluster.failed)
@@ -103,6 +118,7 @@ void add_entry(SummaryEntry entry, const status::ClusterView& cluster, const std
     if (!readiness.empty()) readiness = msg::local_data::readiness(readiness).text();
     problems.push_back("Note: " + entry.local_data->finding().text());
   }
+  add_comparison_notes(entry, failover, problems);
   add_failures(entry, cluster, problems);
   if (!entry.stopped_resource.empty() && entry.state != "disabled")
     problems.push_back(fmt::format("Run 'relevo explain {}' to see why it is not running.", entry.stopped_resource));

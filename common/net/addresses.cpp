@@ -5,6 +5,7 @@
 
 #include <cerrno>
 
+#include "common/base/subnet.hpp"
 #include "common/message/codes/net.hpp"
 #include "common/net/netlink.hpp"
 
@@ -120,14 +121,7 @@ Status remove_address(const InterfaceAddress& address, const std::string& interf
 }
 
 bool in_network(const Address& address, const Address& network, std::uint8_t prefix) {
-  if (address.family != network.family) return false;
-  for (std::size_t i = 0; i < ip_size(address); ++i) {
-    const auto left = static_cast<int>(prefix) - static_cast<int>(8 * i);
-    if (left <= 0) return true;
-    const auto mask = static_cast<std::uint8_t>(left >= 8 ? 0xff : 0xff << (8 - left));
-    if ((address.bytes[i] & mask) != (network.bytes[i] & mask)) return false;
-  }
-  return true;
+  return is_in_subnet(address, network, prefix);
 }
 
 bool is_link_local(const Address& ip) {

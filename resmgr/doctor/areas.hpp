@@ -20,6 +20,7 @@ void judge_trial_schedules(const Hosts& hosts, const scheduler::ClusterState& cl
 /// Must run after the other areas, because it omits the warnings of the status that they have reported.
 void judge_cluster(const Input& input, const scheduler::ClusterState& cluster, Findings& out);
 void judge_data(const Hosts& hosts, const scheduler::ClusterState& cluster, Findings& out);
+void judge_comparison(const Hosts& hosts, const scheduler::ClusterState& cluster, Findings& out);
 void judge_storage(const Hosts& hosts, const scheduler::ClusterState& cluster, Findings& out);
 void judge_fencing(const Input& input, const scheduler::ClusterState& cluster, Findings& out);
 void judge_configuration(const Input& input, const scheduler::ClusterState& cluster, Findings& out);

@@ -9,6 +9,7 @@
 
 #include "common/base/firewall.hpp"
 #include "common/message/message.hpp"
+#include "resmgr/doctor/inventory.hpp"
 #include "resmgr/takeover/checks.hpp"
 #include "resmgr/takeover/listeners.hpp"
 #include "resmgr/takeover/observations.hpp"
@@ -79,7 +80,7 @@ struct FirewallFacts {
 struct Installed {
   bool is_known = false;
   std::map<std::string, std::string> packages{};
-  std::map<std::string, std::vector<std::string>> files{};  ///< two files are equal if they share one of these digests
+  FileDigests files{};
 };
 
 /// What a host knows about its starts of one primitive. An earlier release reports none of this.
@@ -99,6 +100,7 @@ struct ResourceFacts {
   ServiceFacts service;
   Images images{};
   StartFacts start{};
+  ResourceInventory inventory{};
 };
 
 /// A status query to a fence device.
@@ -148,6 +150,7 @@ struct HostFacts {
   WitnessFacts witness{};
   std::map<std::string, FirewallFacts> service_firewalls{};  ///< by the resource of a service's unit
   std::optional<takeover::DataPaths> data{};  ///< what this host has found; an earlier release does not search
+  std::optional<HostInventory> inventory{};   ///< an earlier release does not report it
 };
 
 /// The facts by host name.

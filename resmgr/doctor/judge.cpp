@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/comparison.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/local_data.hpp"
 #include "common/message/codes/reachability.hpp"
@@ -50,6 +51,9 @@ constexpr Check all_checks[] = {
     {"takeover.firewall", msg::reachability::pass_firewall},
     {"takeover.start", msg::readiness::pass_start},
     {"takeover.differences", msg::readiness::pass_differences},
+    {"takeover.certificates", msg::comparison::pass_certificates},
+    {"takeover.routes", msg::comparison::pass_routes},
+    {"takeover.owners", msg::comparison::pass_owners},
     {"takeover.data", msg::local_data::pass},
     {"storage.tools", msg::doctor::pass_tools},
     {"storage.drbd", msg::doctor::pass_drbd},
@@ -142,6 +146,7 @@ Findings judge(const Input& input, std::string_view only) {
     const auto cluster = scheduler::read_cluster_state(*input.cib, input.now.at, input.now.utc_offset);
     judge_trial_schedules(reporting, cluster, problems);
     judge_data(reporting, cluster, problems);
+    judge_comparison(reporting, cluster, problems);
     judge_storage(reporting, cluster, problems);
     judge_fencing(input, cluster, problems);
     judge_configuration(input, cluster, problems);

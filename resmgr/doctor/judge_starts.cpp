@@ -4,6 +4,7 @@
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/readiness.hpp"
 #include "resmgr/doctor/areas.hpp"
+#include "resmgr/doctor/host_comparison.hpp"
 #include "resmgr/takeover/start_rules.hpp"
 
 namespace relevo::doctor {
@@ -32,14 +33,10 @@ void judge_start(const std::string& id, const FactsByHost& hosts, WallTime now, 
 UserMessage differing_files(const Installed& own, const Installed& reference, bool may_generate_files) {
   constexpr std::size_t max_names = 10;
   std::vector<UserMessage> files;
-  for (const auto& [path, digests] : reference.files)
-    if (const auto found = own.files.find(path); found == own.files.end()) {
-      if (!may_generate_files) files.push_back(msg::readiness::file_missing(path));
-    } else if (std::ranges::find_first_of(digests, found->second) == digests.end()) {
-      files.push_back(verbatim(path));
-    }
-  for (const auto& [path, digests] : own.files)
-    if (!reference.files.contains(path)) files.push_back(msg::readiness::file_extra(path));
+  for (const auto& [path, kind] : file_differences(own.files, reference.files, may_generate_files))
+    files.push_back(kind == takeover::DifferenceKind::file_missing ? msg::readiness::file_missing(path)
+                    : kind == takeover::DifferenceKind::file_extra ? msg::readiness::file_extra(path)
+                                                                   : verbatim(path));
   const auto others = files.size() - std::min(files.size(), max_names);
   files.resize(files.size() - others);
   return others == 0 ? join_messages(files, ", ") : msg::doctor::and_others(join_messages(files, ", "), others);

@@ -172,7 +172,9 @@ std::vector<std::string> resources_not_checked(const Hosts& hosts, std::string_v
   for (const auto& [name, host] : hosts)
     for (const auto& [resource, facts] : host.resources) {
       if ((id == "takeover.start" && !facts.is_active && !takeover::is_proven(facts.start.evidence)) ||
-          (id == "takeover.differences" && !facts.start.installed.is_known))
+          (id == "takeover.differences" && !facts.start.installed.is_known) ||
+          ((id == "takeover.certificates" || id == "takeover.owners") && !facts.inventory.is_known) ||
+          (id == "takeover.routes" && !host.inventory))
         resources.insert(resource);
       if (wanted == 0) continue;
       const auto& coverage = facts.service.coverage;

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/config/cluster_config.hpp"
+#include "common/message/codes/comparison.hpp"
 #include "common/message/codes/fencing.hpp"
 #include "common/message/codes/forecast.hpp"
 #include "common/message/codes/local_data.hpp"
@@ -13,6 +14,7 @@
 #include "common/message/codes/witness_report.hpp"
 #include "resmgr/forecast/forecast.hpp"
 #include "resmgr/scheduler/fence_devices/distrust.hpp"
+#include "resmgr/takeover/comparison_findings.hpp"
 #include "resmgr/takeover/dependencies.hpp"
 #include "resmgr/takeover/local_data.hpp"
 #include "resmgr/takeover/published_checks.hpp"
@@ -41,13 +43,23 @@ Serving serving_nodes(const scheduler::ClusterState& cluster, const scheduler::R
   return {promoted.empty() ? active : promoted, !promoted.empty()};
 }
 
+/// A finding about a whole node concerns each resource that runs on that node, or that would move there from the node
+/// with which it was compared.
+bool concerns(const takeover::ComparisonFinding& finding, const Readiness& answer) {
+  if (!finding.resource.empty()) return finding.resource == answer.resource;
+  const bool is_target = answer.target.empty() || finding.node == answer.target;
+  return answer.is_service && (finding.node == answer.node || (is_target && finding.reference == answer.node));
+}
+
 class Assessment {
  public:
-  Assessment(const cib::Document& document, const scheduler::ClusterState& cluster, const Conditions& conditions)
+  Assessment(const cib::Document& document, const scheduler::ClusterState& cluster, const Conditions& conditions,
+             const takeover::ComparisonFindings& comparison)
       : cluster_(cluster),
         conditions_(conditions),
         dependencies_(cluster),
         checks_(cluster),
+        comparison_(comparison),
         distrusted_(fencer::distrusted_devices(document)) {}
 
   [[nodiscard]] Answers answers_for(NodeIndex lost, const Forecast& outcome,
@@ -158,6 +170,12 @@ class Assessment {
       answer.verdict = judgment.verdict;
       answer.reason = std::move(judgment.reason);
     }
+    // The resource would start, but some clients would not be served.
+    for (const auto& one : comparison_)
+      if (answer.verdict == Verdict::ready && one.is_warning && one.node == answer.target && concerns(one, answer)) {
+        answer.verdict = Verdict::unchecked;
+        answer.reason = one.text();
+      }
     return answer;
   }
 
@@ -165,10 +183,15 @@ class Assessment {
   const Conditions& conditions_;
   takeover::Dependencies dependencies_;
   takeover::PublishedChecks checks_;
+  const takeover::ComparisonFindings& comparison_;
   std::vector<fencer::DeviceUse> distrusted_;
 };
 
-std::vector<Readiness> with_local_data(const scheduler::ClusterState& cluster, std::vector<Readiness> all) {
+std::vector<Readiness> with_notes(const scheduler::ClusterState& cluster,
+                                  const takeover::ComparisonFindings& comparison, std::vector<Readiness> all) {
+  for (const auto& finding : comparison)
+    for (auto& one : all)
+      if (concerns(finding, one) && finding.text() != one.reason) one.comparison_notes.push_back(finding.text());
   for (const auto& service : takeover::local_data(cluster))
     for (auto& one : all)
       if (service.by_resource.contains(one.resource)) one.local_data = service.by_resource.at(one.resource);
@@ -177,7 +200,11 @@ std::vector<Readiness> with_local_data(const scheduler::ClusterState& cluster, s
 
 }  // namespace
 
-UserMessage Readiness::noted_reason() const { return local_data.empty() ? reason : msg::local_data::readiness(reason); }
+UserMessage Readiness::noted_reason() const {
+  const auto noted = local_data.empty() ? reason : msg::local_data::readiness(reason);
+  return comparison_notes.empty() ? noted
+                                  : msg::comparison::noted_reason(noted, join_messages(comparison_notes, "; note: "));
+}
 
 std::vector<Readiness> failovers(const cib::Document& document, const Conditions& conditions, std::size_t work_limit) {
   const auto cluster = scheduler::read_cluster_state(document, conditions.now.at, conditions.now.utc_offset);
@@ -196,9 +223,10 @@ std::vector<Readiness> failovers(const cib::Document& document, const Conditions
     nodes.insert(serving.nodes.begin(), serving.nodes.end());
     resources.emplace(index, std::move(serving));
   }
-  if (is_too_large) return with_local_data(cluster, std::move(all));
+  const auto comparison = takeover::comparison_findings(cluster);
+  if (is_too_large) return with_notes(cluster, comparison, std::move(all));
 
-  const Assessment assessment(document, cluster, conditions);
+  const Assessment assessment(document, cluster, conditions, comparison);
   Answers worst;
   for (const auto node : nodes) {
     const auto outcome =
@@ -208,7 +236,7 @@ std::vector<Readiness> failovers(const cib::Document& document, const Conditions
       if (!worst.contains(index) || answer.verdict > worst[index].verdict) worst[index] = std::move(answer);
   }
   for (auto& [index, answer] : worst) all.push_back(std::move(answer));
-  return with_local_data(cluster, std::move(all));
+  return with_notes(cluster, comparison, std::move(all));
 }
 
 std::vector<Readiness> assess(const cib::Document& document, const Conditions& conditions, std::size_t work_limit) {

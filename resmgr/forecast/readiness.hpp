@@ -22,11 +22,12 @@ struct Readiness {
   std::string target;  ///< the node on which the resource would run in the end; can be empty
   takeover::Verdict verdict = takeover::Verdict::unknown;
   UserMessage reason;
-  bool is_service = true;                 ///< false for a fence device
-  bool is_sole = true;                    ///< no other node has the resource in this role
-  std::vector<std::string> local_data{};  ///< the paths of its data that does not move; they affect no verdict
+  bool is_service = true;                       ///< false for a fence device
+  bool is_sole = true;                          ///< no other node has the resource in this role
+  std::vector<std::string> local_data{};        ///< the paths of its data that does not move; they affect no verdict
+  std::vector<UserMessage> comparison_notes{};  ///< what the comparison of the nodes has found, apart from `reason`
 
-  /// Returns the reason, with a note if there is local data.
+  /// Returns the reason, followed by the notes on local data and on the comparison.
   [[nodiscard]] UserMessage noted_reason() const;
   bool operator==(const Readiness&) const = default;
 };

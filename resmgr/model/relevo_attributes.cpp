@@ -52,6 +52,7 @@ const AttributeRow* find_attribute_row(AttributeKind kind, std::string_view name
       // These are only displayed, or are scores and states of the node, like `standby`.
       {node, "relevo-alerts", own_object},
       {node, "relevo-apart", own_object},
+      {node, "relevo-certificates", own_object},
       {node, "relevo-disk", own_object},
       {node, "relevo-repeating-plan", own_object},
       {node, "relevo-unit-states", own_object},
@@ -77,6 +78,7 @@ const AttributeRow* find_attribute_row(AttributeKind kind, std::string_view name
       {node, "#revoked-unfencing", other_resources},
       {node, "#storage-in-doubt", other_resources},
       {node, "#takeover-checks", other_resources},
+      {node, "#takeover-comparison", other_resources},
       {node, "#unfencing-failed", other_resources},
       {node, "#unknown-resources", other_resources},
       {node, "#unmanaged-resources", other_resources},

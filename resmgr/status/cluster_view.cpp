@@ -34,6 +34,7 @@
 #include "resmgr/status/time_format.hpp"
 #include "resmgr/status/conditions.hpp"
 #include "resmgr/status/unfinished_commands.hpp"
+#include "resmgr/takeover/comparison_findings.hpp"
 #include "resmgr/takeover/local_data.hpp"
 
 namespace relevo::status {
@@ -278,6 +279,7 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
   cluster.watchdogs = cib::node_watchdogs(document);
   for (auto& warning : cib::watchdog_state_warnings(document)) cluster.warnings.push_back(std::move(warning));
   for (const auto& one : takeover::local_data(facts)) cluster.local_data[one.service] = one.paths;
+  for (const auto& one : takeover::comparison_findings(facts)) cluster.comparison_notes.push_back(one.text());
   put_moved(cluster, document, facts, holdings);
   put_tickets(cluster, document);
   return cluster;

@@ -52,6 +52,8 @@ struct ClusterView : ClusterStatus {
   std::vector<UserMessage> safety_warnings;  ///< from explain::safety_warnings(); build() leaves it empty
   /// The paths of the data that does not move, by service. They are notes, and never count as warnings.
   std::map<std::string, std::vector<std::string>> local_data;
+  /// What the comparison of the nodes has found. These never count as warnings either.
+  std::vector<UserMessage> comparison_notes;
 };
 
 /// Reads a CIB. `snapshot` adds who leads and whether the partition is quorate; for a file it may be empty.

@@ -44,6 +44,7 @@ json readiness(const forecast::Readiness& r) {
            {"verdict", takeover::verdict_name(r.verdict)},
            {"reason", r.noted_reason().text()}};
   if (!r.local_data.empty()) out["local_data"] = r.local_data;
+  if (!r.comparison_notes.empty()) out["comparison_notes"] = texts_of(r.comparison_notes);
   return out;
 }
 
@@ -94,6 +95,7 @@ std::string to_json(const ClusterView& cluster, const std::vector<forecast::Read
                  {"safety_warnings", texts_of(cluster.safety_warnings)}};
   if (!cluster.watchdogs.empty()) out["watchdogs"] = list_of(cluster.watchdogs, node_watchdog);
   if (!cluster.local_data.empty()) out["local_data"] = cluster.local_data;
+  if (!cluster.comparison_notes.empty()) out["comparison_notes"] = texts_of(cluster.comparison_notes);
   if (failover != nullptr) out["failover"] = list_of(*failover, readiness);
   return out.dump(2);
 }

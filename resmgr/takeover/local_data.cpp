@@ -30,17 +30,6 @@ bool is_shared_directory(const std::string& path) {
 
 std::string parent_of(const std::string& path) { return path.substr(0, path.rfind('/')); }
 
-/// Replaces each byte of a control character or of invalid UTF-8 with `?`, which as a pattern matches that byte.
-std::string printable_path(std::string path) {
-  for (std::size_t i = 0; i < path.size(); ++i) {
-    const auto byte = [&](std::size_t at) { return static_cast<unsigned char>(path[at]); };
-    if (byte(i) < 0x20 || byte(i) == 0x7f) path[i] = '?';
-    if (byte(i) == 0xc2 && i + 1 < path.size() && byte(i + 1) >= 0x80 && byte(i + 1) < 0xa0)
-      path[i] = path[i + 1] = '?';
-  }
-  return model::replace_invalid_bytes(std::move(path));
-}
-
 /// Returns the text with the wildcard `?` in place of each of `characters`.
 std::string with_wildcards(std::string text, std::string_view characters) {
   std::ranges::replace_if(text, [&](char c) { return characters.find(c) != std::string_view::npos; }, '?');
@@ -100,6 +89,16 @@ DataPaths data_to_publish(const scheduler::ClusterState& cluster, const std::str
     if (unit != units.end() && !is_intended(one, *unit) && !is_redundant) kept.insert(one);
   }
   return kept;
+}
+
+std::string printable_path(std::string path) {
+  for (std::size_t i = 0; i < path.size(); ++i) {
+    const auto byte = [&](std::size_t at) { return static_cast<unsigned char>(path[at]); };
+    if (byte(i) < 0x20 || byte(i) == 0x7f) path[i] = '?';
+    if (byte(i) == 0xc2 && i + 1 < path.size() && byte(i + 1) >= 0x80 && byte(i + 1) < 0xa0)
+      path[i] = path[i + 1] = '?';
+  }
+  return model::replace_invalid_bytes(std::move(path));
 }
 
 std::vector<std::string> displayed_paths(const std::vector<std::string>& paths) {

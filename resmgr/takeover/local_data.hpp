@@ -36,6 +36,8 @@ struct DataUnit {
 [[nodiscard]] DataPaths data_to_publish(const scheduler::ClusterState& cluster, const std::string& node,
                                         const DataPaths& stored);
 
+/// Replaces each byte of a control character or of invalid UTF-8 with `?`, which as a pattern matches that byte.
+[[nodiscard]] std::string printable_path(std::string path);
 /// Returns sorted, printable paths for a message. Several paths in one directory are replaced by that directory.
 [[nodiscard]] std::vector<std::string> displayed_paths(const std::vector<std::string>& paths);
 /// Returns the options of `relevo service` that keep `patterns` and also cover the displayed `paths`.

@@ -220,7 +220,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/hostd/daemon": [*SHARED, LEVEL, "cli/hostd/core", "cli/hostd/helper"],
     "cli/hostd/api": [*SHARED, "cli/hostd/core", "cli/hostd/daemon", "cli/hostd/web"],
     "cli/hostd/pcsd": [*SHARED, "cli/hostd/core", "cli/hostd/daemon", "cli/hostd/api"],
-    "cli/hostd/metrics/render": [*SCHEDULER, "resmgr/events/log", "resmgr/status/pacemaker", "resmgr/manifest/state"],
+    "cli/hostd/metrics/render": [*SCHEDULER, "resmgr/events/log", "resmgr/status/pacemaker", "resmgr/manifest/state", "resmgr/takeover"],
     "cli/hostd/metrics/endpoints": [*SHARED, "cli/hostd/core", "cli/hostd/metrics/render"],
     "cli/hostd/metrics": [*SHARED, "cli/hostd/core", "cli/hostd/daemon", "cli/hostd/api", "cli/hostd/metrics/endpoints"],
     "cli/hostd/metricsd": [*SHARED, "cli/hostd/core", "cli/hostd/metrics/endpoints"],

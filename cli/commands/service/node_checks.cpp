@@ -8,6 +8,7 @@
 #include "cli/commands/service/reachability.hpp"
 #include "cli/commands/service/unit_control.hpp"
 #include "cli/diagnosis/doctor/agents.hpp"
+#include "cli/diagnosis/doctor/inventory.hpp"
 #include "cli/diagnosis/doctor/listeners.hpp"
 #include "cli/diagnosis/doctor/local.hpp"
 #include "cli/diagnosis/doctor/local_data.hpp"
@@ -174,6 +175,8 @@ Result<service::NodeReport> check_node(const io::Root& root, const service::Node
     const auto mounted = is_mounted_by_cluster ? part->previous.definition.file_system : std::nullopt;
     if (part->includes(part->service.file_system_id) || io::file_exists(wanted.file_system->device))
       check_disk(*wanted.file_system, mounted.value_or(service::FileSystem()), report);
+    report.data_owners =
+        doctor::find_data_owners(root, part->checks, wanted.file_system->directory, doctor::Clock::now() + 20s);
   }
   if (!order.request.gateway.empty() && part->includes(part->service.gateway_id) &&
       part->includes(part->service.unit_id))

@@ -26,6 +26,7 @@
 #include "common/io/local_time.hpp"
 #include "common/io/root.hpp"
 #include "common/message/codes/hosts.hpp"
+#include "common/message/codes/comparison.hpp"
 #include "common/message/codes/local_data.hpp"
 #include "common/message/codes/pcs.hpp"
 #include "common/message/codes/pcs_options.hpp"
@@ -167,6 +168,8 @@ Status full_status(const Arguments& arguments) {
   // On a terminal, the summary has named the paths. This line names nothing, for the same reason.
   if (!cluster->local_data.empty() && summary.lines.empty() && !arguments.is_called_as_pcs)
     fmt::print("\n{}\n", msg::local_data::status_note(cluster->local_data.size()));
+  if (!cluster->comparison_notes.empty() && summary.lines.empty() && !arguments.is_called_as_pcs)
+    fmt::print("\n{}\n", msg::comparison::status_note(cluster->comparison_notes.size()));
   if (arguments.file.empty())  // a file says nothing of daemons
     fmt::print("\nDaemon Status:\n  relevo-membershipd: {}\n  relevo-resmgrd: active\n",
                state_of_membership(arguments.root));

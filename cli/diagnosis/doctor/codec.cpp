@@ -29,6 +29,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Firewall, kind, has_profile)
 namespace relevo::takeover {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Coverage, made, omitted, is_inconclusive)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Certificate, path, fingerprint, not_before, not_after)
 void to_json(nlohmann::json& out, const StartEvidence& start) { out = to_wire(start); }
 void from_json(const nlohmann::json& in, StartEvidence& start) { from_wire(in, start); }
 
@@ -51,6 +52,10 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FirewallFacts, is_unknown, closed)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Installed, is_known, packages, files)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StartFacts, evidence, trial_error, installed)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(WitnessFacts, state, trouble, checked_ms_ago, credentials_error, token_expiry)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ResourceInventory, is_known, named_files, certificates, accounts, awaits_file_system,
+                                   closed_probe_port, probe_port_remedy)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RouteFacts, destination, prefix, gateway, interface, source, is_direct, is_dynamic)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HostInventory, routes, interfaces, addresses, accounts)
 // These members are required. encode_facts() adds the optional ones.
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HostFacts, version, is_configured, is_running, starts_at_boot,
                                    is_arbiter_unreachable, config_error, daemon_error, record_error, free_bytes,
@@ -71,7 +76,9 @@ std::string encode_facts(const HostFacts& facts) {
   encoded["service_firewalls"] = facts.service_firewalls;
   if (facts.listeners) encoded["listeners"] = takeover::encode_listeners(*facts.listeners);
   if (facts.data) encoded["data"] = takeover::encode_data_paths(*facts.data, takeover::max_record_size);
+  if (facts.inventory) encoded["inventory"] = *facts.inventory;
   for (const auto& [id, resource] : facts.resources) {
+    if (resource.inventory.is_known) encoded["resources"][id]["inventory"] = resource.inventory;
     encoded["resources"][id]["service"] = resource.service;
     encoded["resources"][id]["start"] = resource.start;
     if (!resource.images.empty()) encoded["resources"][id]["images"] = resource.images;
@@ -94,10 +101,12 @@ HostFacts decode_facts(std::string_view text) {
     if (parsed->contains("service_firewalls")) parsed->at("service_firewalls").get_to(facts.service_firewalls);
     facts.listeners = takeover::decode_listeners(resmgr::text_of(*parsed, "listeners"));
     if (parsed->contains("data")) facts.data = takeover::decode_data_paths(resmgr::text_of(*parsed, "data"));
+    if (parsed->contains("inventory")) facts.inventory = parsed->at("inventory").get<HostInventory>();
     for (auto& [id, resource] : facts.resources) {
       const auto& one = parsed->at("resources").at(id);
       if (one.contains("service")) one.at("service").get_to(resource.service);
       if (one.contains("start")) one.at("start").get_to(resource.start);
+      if (one.contains("inventory")) one.at("inventory").get_to(resource.inventory);
       if (one.contains("images")) one.at("images").get_to(resource.images);
     }
     return facts;

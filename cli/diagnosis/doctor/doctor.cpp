@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/diagnosis/doctor/codec.hpp"
+#include "cli/diagnosis/doctor/comparison.hpp"
 #include "cli/diagnosis/doctor/local.hpp"
 #include "cli/diagnosis/doctor/parallel.hpp"
 #include "cli/hostd/client/client.hpp"
@@ -62,7 +63,13 @@ Result<nlohmann::json> run_checks(const io::Root& root, const std::string& only,
     if (record) return fail(ErrorKind::permission, msg::doctor::record_needs_root());
     return hostd::client::request(root, hostd::ops.doctor, {only});
   }
-  const auto input = collect_input(root, {only, record || only.empty() || only.starts_with("takeover")});
+  const Selection selection{only, record || only.empty() || only.starts_with("takeover")};
+  auto input = collect_input(root, selection);
+  // Only this host has the facts of all hosts, so it publishes the comparison of each.
+  if (selection.record && input.is_live)
+    if (const auto published = publish_comparisons(root, input.hosts); !published)
+      for (auto& [name, facts] : input.hosts)
+        if (facts.inventory && facts.record_error.empty()) facts.record_error = published.error().reason;
   for (const auto& [name, facts] : input.hosts)
     if (record && !facts.record_error.empty())
       return fail(ErrorKind::try_again, msg::doctor::record_failed(name, facts.record_error));

@@ -36,6 +36,12 @@ class FirewallReader {
     return facts;
   }
 
+  /// Returns the ports that are closed to such a packet. A port counts as open if the rules cannot be read.
+  std::vector<ClosedPorts> closed_to(const ClientPacket& packet) {
+    std::vector<ClosedPorts> closed;
+    return add_closed_ports(packet, closed) ? closed : std::vector<ClosedPorts>();
+  }
+
  private:
   /// Returns an empty string if the command fails.
   const std::string& output_of(const std::vector<std::string>& command) {
@@ -85,6 +91,23 @@ std::map<std::string, FirewallFacts> read_service_firewalls(const cib::Document&
       if (one.unit_with_id(resource.id) != nullptr)
         facts[resource.id] = reader.read({resource}, one.definition.addresses);
   return facts;
+}
+
+UserMessage how_to_open_probe_port(const Address& address, std::uint16_t port, const std::string& node,
+                                   Clock::time_point deadline) {
+  const auto place = net::Host().find_routed_interface(address, "", std::nullopt);
+  if (!place) return {};
+  // Some load balancers probe the virtual IP, and others an address of the node. One open way is therefore enough.
+  std::vector destinations{address};
+  for (const auto& own : net::addresses().value_or(std::vector<net::InterfaceAddress>()))
+    if (own.interface == place->link.index && own.ip.family == address.family) destinations.push_back(own.ip);
+  FirewallReader reader(deadline);
+  UserMessage remedy;
+  for (const auto& destination : destinations) {
+    remedy = how_to_open(reader.closed_to({ip_text(destination), place->link.name, "tcp"}), {port, false}, node);
+    if (remedy.empty()) break;
+  }
+  return remedy;
 }
 
 }  // namespace relevo::cli::doctor

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/diagnosis/doctor/parallel.hpp"
+#include "common/base/address.hpp"
 #include "resmgr/cib/document.hpp"
 #include "resmgr/doctor/work.hpp"
 
@@ -16,5 +17,9 @@ namespace relevo::cli::doctor {
 [[nodiscard]] std::map<std::string, relevo::doctor::FirewallFacts> read_service_firewalls(
     const cib::Document& document, const std::vector<relevo::doctor::ResourceCheck>& resources,
     Clock::time_point deadline);
+
+/// Returns the instruction that opens the probe port of a virtual IP, or an empty message if the port is not closed.
+[[nodiscard]] UserMessage how_to_open_probe_port(const Address& address, std::uint16_t port, const std::string& node,
+                                                 Clock::time_point deadline);
 
 }  // namespace relevo::cli::doctor

@@ -9,7 +9,9 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/diagnosis/doctor/agents.hpp"
+#include "cli/diagnosis/doctor/comparison.hpp"
 #include "cli/diagnosis/doctor/firewall.hpp"
+#include "cli/diagnosis/doctor/inventory.hpp"
 #include "cli/diagnosis/doctor/listeners.hpp"
 #include "cli/diagnosis/doctor/network.hpp"
 #include "cli/diagnosis/doctor/publication.hpp"
@@ -37,28 +39,17 @@ using namespace relevo::doctor;
 
 constexpr Duration daemon_timeout = 5s;
 
-using StartsById = std::map<std::string, StartFacts>;
+using FactsById = std::map<std::string, ResourceFacts>;
 
-/// Returns the names and addresses of this node, with the longest first.
-std::vector<std::string> own_names(const LocalWork& work) {
-  std::vector names{work.scope.node, work.scope.node.substr(0, work.scope.node.find('.'))};
-  for (const auto& one : net::addresses().value_or(std::vector<net::InterfaceAddress>()))
-    if (!work.virtual_addresses.contains(ip_text(one.ip))) names.push_back(ip_text(one.ip));
-  std::ranges::sort(names, std::greater(), &std::string::size);
-  return names;
-}
-
-Result<StartsById> gather_starts(const io::Root& root, const LocalWork& work, Clock::time_point deadline) {
+/// Returns the members `start` and `inventory` of each resource.
+Result<FactsById> gather_starts(const io::Root& root, const LocalWork& work, Clock::time_point deadline) {
   auto stored = update_starts(root, work.scope, deadline);
   if (!stored) return pass(stored.error());
-  const auto mounts = read_local_mounts(work.scope.mount_points);
-  const auto names = own_names(work);
-  StartsById facts;
-  for (const auto& resource : work.scope.resources) {
-    const auto& start = (*stored)[resource.id];
-    facts[resource.id] = {
-        start.evidence, start.trial_error,
-        describe_installed(resource, find_service_files(resource, start.loaded, mounts, deadline), names)};
+  // The margin lets this function return its other results after a timeout.
+  auto facts = read_resource_inventories(root, work, *stored, deadline - 500ms);
+  for (auto& [id, resource] : facts) {
+    resource.start.evidence = (*stored)[id].evidence;
+    resource.start.trial_error = (*stored)[id].trial_error;
   }
   return facts;
 }
@@ -159,6 +150,7 @@ LocalCib read_local_cib(const io::Root& root) {
 }
 
 HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Selection& selection) {
+  if (is_comparison_request(selection)) return gather_comparison_facts(root);
   constexpr std::size_t agent_threads = 4;
   const auto deadline = Clock::now() + 23s;
   const auto wants = [&](const char* area) { return selection.only.empty() || selection.only.starts_with(area); };
@@ -171,9 +163,9 @@ HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Select
   }
   if (!wants("fencing")) work.queries.clear();
   const auto find_starts = [root, work, deadline, is_due = !checks.empty() && !cib.node.empty()] {
-    return is_due ? gather_starts(root, work, deadline) : StartsById();
+    return is_due ? gather_starts(root, work, deadline) : FactsById();
   };
-  Parallel<Result<StartsById>> starts({find_starts}, 1, deadline);
+  Parallel<Result<FactsById>> starts({find_starts}, 1, deadline);
   // The checks may open sockets themselves, so the sockets are listed first.
   auto listeners = find_listeners(checks, work.virtual_addresses, Clock::now() + 3s);
   auto resources =
@@ -213,7 +205,11 @@ HostFacts gather_facts(const io::Root& root, const HostList& hosts, const Select
   facts.storage = storage.get();
   facts.denials = denials.get();
   const auto started = starts.take(0).value_or(fail(msg::doctor::no_answer()));
-  for (const auto& [id, start] : started.value_or(StartsById())) facts.resources[id].start = start;
+  for (const auto& [id, resource] : started.value_or(FactsById())) {
+    facts.resources[id].start = resource.start;
+    facts.resources[id].inventory = resource.inventory;
+  }
+  if (selection.record && !cib.node.empty()) facts.inventory = read_host_inventory();
 
   NewResults results;
   if (selection.record) results = {results_of(work, facts.resources), facts.listeners, facts.service_firewalls};
@@ -271,7 +267,7 @@ Status run_periodic_checks(const io::Root& root, bool all) {
     results.storage = gather_storage(storage_resources(*cib.document, cib.node), deadline);
   results.has_current_starts =
       update_starts(root, plan_work(read_local_cib(root), cib.node).scope, Clock::now() + 1min).has_value();
-  return publish_if_idle(root, results);
+  return publish_if_idle(root, results).map([&] { compare_periodically(root, all); });
 }
 
 Status refresh_starts(const io::Root& root) {

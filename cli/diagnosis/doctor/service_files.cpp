@@ -43,30 +43,89 @@ bool matches_any(const std::string& path, const std::vector<std::string>& patter
   });
 }
 
+/// Returns a text that changes whenever a package is installed, upgraded or removed.
+std::string package_database_stamp() {
+  auto files = entries_of("/var/lib/rpm");
+  files.emplace_back("/var/lib/dpkg/status");
+  std::string stamp;
+  for (const auto& path : files)
+    // A query of RPM writes the files for locks and shared memory.
+    if (struct stat file{}; !matches_any(path, {"*/.*", "*/__db.*", "*-shm"}) && ::stat(path.c_str(), &file) == 0)
+      stamp += fmt::format("{}.{} ", file.st_ctim.tv_sec, file.st_ctim.tv_nsec);
+  return stamp;
+}
+
 class FileSearch {
  public:
-  FileSearch(const LocalMounts& mounts, Clock::time_point deadline)
-      : mounts_(mounts), host_(local_service_host(deadline, [this] { found_.is_complete = false; })) {}
+  /// With a `cache` directory, the search looks only for the configuration of the packages, and keeps the answer there.
+  FileSearch(const LocalMounts& mounts, Clock::time_point deadline, std::string cache = {})
+      : mounts_(mounts),
+        cache_(std::move(cache)),
+        host_(local_service_host(deadline, [this] { found_.is_complete = false; })) {}
 
   ServiceFiles run(const ResourceCheck& resource, const std::vector<std::string>& loaded) {
+    // Relevo's own agents need no files.
+    if (resource.provider == "relevo" || !address_parameter(resource.type).empty()) return {};
     if (model::agent_class(resource.standard).uses_systemd)
       for (const auto& member : model::unit_members(resource.type, resource.parameter(model::units_variable)))
         add_unit(member);
     else
       add(resource.provider.empty() ? "/etc/init.d/" + resource.type
                                     : fmt::format("/usr/lib/ocf/resource.d/{}/{}", resource.provider, resource.type));
-    for (const auto& name : resource.file_parameters)
-      if (const auto path = resource.parameter(name); path.starts_with("/etc/") || path.starts_with("/usr/")) add(path);
+    for (const auto& name : resource.file_parameters) {
+      const auto path = resource.parameter(name);
+      if ((path.starts_with("/etc/") || path.starts_with("/usr/")) && add(path)) add_named(path);
+    }
     for (const auto& program : loaded) add(program);
     if (unit_files_.empty()) return std::move(found_);
-    auto packages = find_packages(host_, unit_files_, {found_.paths.begin(), found_.paths.end()});
-    for (const auto& path : packages.configuration) add_configuration(path);
+    auto packages = cache_.empty() ? find_packages(host_, unit_files_, {found_.paths.begin(), found_.paths.end()})
+                                   : cached_packages();
+    for (const auto& path : packages.configuration) {
+      add_configuration(path);
+      if (fs::path(path).parent_path() == "/etc") found_.directories.insert(path);
+    }
+    std::erase_if(found_.named, [&](const auto& path) { return found_.configuration.contains(path); });
     for (const auto& path : packages.records) add(path);
     found_.packages = std::move(packages.versions);
     return std::move(found_);
   }
 
  private:
+  /// The first line of a cache file is the stamp of the package database. The other lines are the paths.
+  Packages cached_packages() {
+    const auto file = fmt::format("{}/{}", cache_, model::md5_hex(join(unit_files_, "\n")));
+    const auto stamp = package_database_stamp();
+    Packages packages;
+    auto lines = split(io::read_file(file).value_or(""), '\n');
+    if (!stamp.empty() && !lines.empty() && lines.front() == stamp) {
+      packages.configuration.insert(lines.begin() + 1, lines.end());
+      return packages;
+    }
+    packages.configuration = find_packages(host_, unit_files_, unit_files_).configuration;
+    lines = {stamp};
+    lines.insert(lines.end(), packages.configuration.begin(), packages.configuration.end());
+    if (found_.is_complete && io::make_directories(cache_, 0700))
+      (void)io::write_file_durably(file, join(lines, "\n"), 0600);
+    return packages;
+  }
+
+  /// The programs of packages are left out, because `relevo doctor` compares their versions.
+  void add_named(const std::string& path) {
+    std::error_code ignored;
+    const auto target = fs::canonical(path, ignored).string();
+    if (fs::is_regular_file(target, ignored) &&
+        (target.starts_with("/usr/local/") || !matches_any(target, {"/usr", "/bin", "/sbin", "/lib", "/lib64"})))
+      found_.named.insert(path);
+  }
+
+  /// A program that changes its account by itself, as PostgreSQL's wrapper does, has no User= setting.
+  void add_users(const UnitProperties& unit) {
+    found_.users.insert(unit.value("User"));
+    for (const auto& line :
+         split(io::read_file(fmt::format("/proc/{}/status", unit.value("MainPID"))).value_or(""), '\n'))
+      if (const auto fields = words(line); fields.size() > 2 && fields[0] == "Uid:") found_.users.insert(fields[2]);
+  }
+
   /// Adds a path and the target of its links. Returns false if it does not count.
   bool add(const std::string& path) {
     if (!path.starts_with('/') || path.find('\n') != std::string::npos || mounts_.is_excluded(path)) return false;
@@ -114,9 +173,13 @@ class FileSearch {
     for (const auto& line : unit.lines("EnvironmentFiles")) add_configuration(line.substr(0, line.rfind(" (")));
     add_configuration(source);
     add_configuration("/etc/" + prefix);
+    found_.directories.insert("/etc/" + prefix);
+    add_users(unit);
     for (const auto* setting : {"ExecCondition", "ExecStartPre", "ExecStart", "ExecStartPost"})
       for (auto command : unit.commands(setting)) {
-        add(command.program.starts_with('/') ? command.program : find_tool(command.program).value_or(""));
+        const auto program =
+            command.program.starts_with('/') ? command.program : find_tool(command.program).value_or("");
+        if (add(program)) add_named(program);
         command.arguments.insert(command.arguments.begin(), command.program);
         for (const auto& path : files_in_arguments(command.arguments)) add_argument(path);
       }
@@ -125,10 +188,12 @@ class FileSearch {
   /// A directory outside /etc probably has the data of the service.
   void add_argument(const std::string& path) {
     if (path.starts_with("/etc/")) return add_configuration(path);
-    if (std::error_code ignored; !mounts_.is_excluded(path) && !fs::is_directory(path, ignored)) add(path);
+    if (std::error_code ignored; !mounts_.is_excluded(path) && !fs::is_directory(path, ignored) && add(path))
+      add_named(path);
   }
 
   const LocalMounts& mounts_;
+  std::string cache_;
   ServiceFiles found_;
   std::vector<std::string> unit_files_;
   ServiceHost host_;
@@ -193,21 +258,24 @@ std::vector<std::string> loaded_programs(const ResourceCheck& resource) {
 
 ServiceFiles find_service_files(const ResourceCheck& resource, const std::vector<std::string>& loaded,
                                 const LocalMounts& mounts, Clock::time_point deadline) {
-  // Relevo's own agents need no files.
-  if (resource.provider == "relevo" || !address_parameter(resource.type).empty()) return {};
   return FileSearch(mounts, deadline).run(resource, loaded);
+}
+
+ServiceFiles find_compared_files(const io::Root& root, const ResourceCheck& resource, const LocalMounts& mounts,
+                                 Clock::time_point deadline) {
+  return FileSearch(mounts, deadline, root.run_dir() + "/package-paths").run(resource, {});
 }
 
 bool may_differ(const ResourceCheck& resource, const std::string& path) {
   return takeover::matches_local_files(path, local_file_patterns(resource));
 }
 
-Installed describe_installed(const ResourceCheck& resource, const ServiceFiles& files,
-                             const std::vector<std::string>& own_names) {
-  Installed installed{files.is_complete, files.packages, {}};
-  for (const auto& path : files.configuration)
-    if (!may_differ(resource, path)) installed.files[path] = digests_of(path, own_names);
-  return installed;
+FileDigests file_digests(const ResourceCheck& resource, const std::set<std::string>& paths,
+                         const std::vector<std::string>& own_names) {
+  FileDigests digests;
+  for (const auto& path : paths)
+    if (!may_differ(resource, path)) digests[path] = digests_of(path, own_names);
+  return digests;
 }
 
 }  // namespace relevo::cli::doctor

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "cli/diagnosis/doctor/parallel.hpp"
+#include "common/io/root.hpp"
 #include "resmgr/doctor/local_mounts.hpp"
 #include "resmgr/doctor/work.hpp"
 
@@ -21,18 +22,26 @@ struct ServiceFiles {
   std::set<std::string> configuration;  ///< the files that should be equal on all nodes
   std::map<std::string, std::string> packages;  ///< with their versions
   bool is_complete = true;
+  std::set<std::string> named{};        ///< the other files that the units or parameters name, except those in /usr
+  std::set<std::string> directories{};  ///< where the configuration probably looks for a relative path
+  std::set<std::string> users{};        ///< the names or IDs of the accounts as which the units run
 };
 /// `loaded` is the result of loaded_programs() during the latest start.
 [[nodiscard]] ServiceFiles find_service_files(const relevo::doctor::ResourceCheck& resource,
                                               const std::vector<std::string>& loaded,
                                               const relevo::doctor::LocalMounts& mounts, Clock::time_point deadline);
 
+/// Does the same for a comparison of nodes. The result has no packages, and its member `paths` is incomplete.
+/// It is much faster, because it queries the package manager only after a package has changed.
+[[nodiscard]] ServiceFiles find_compared_files(const io::Root& root, const relevo::doctor::ResourceCheck& resource,
+                                               const relevo::doctor::LocalMounts& mounts, Clock::time_point deadline);
+
 /// Returns whether relevo-local-files exempts a file from the comparison between nodes.
 [[nodiscard]] bool may_differ(const relevo::doctor::ResourceCheck& resource, const std::string& path);
-/// Returns the versions and digests that `relevo doctor` compares. A file may differ in the name and the addresses of
-/// its node, which are in `own_names`.
-[[nodiscard]] relevo::doctor::Installed describe_installed(const relevo::doctor::ResourceCheck& resource,
-                                                           const ServiceFiles& files,
-                                                           const std::vector<std::string>& own_names);
+/// Returns the digests of those files that must not differ. A file may differ in its comments, and in the name and the
+/// addresses of its node, which are in `own_names`.
+[[nodiscard]] relevo::doctor::FileDigests file_digests(const relevo::doctor::ResourceCheck& resource,
+                                                       const std::set<std::string>& paths,
+                                                       const std::vector<std::string>& own_names);
 
 }  // namespace relevo::cli::doctor

@@ -76,6 +76,7 @@ void visit_members(IsOneOf<NodeReport> auto& report, const auto& visit) {
   visit("files", report.files);
   visit("listeners", report.listeners);
   visit("file_system_uuid", report.file_system_uuid);
+  visit("data_owners", report.data_owners);
   visit("nonlocal_bind", report.allows_nonlocal_bind);
   visit("open_ports", report.open_ports);
   visit("ports", report.ports);

@@ -65,6 +65,8 @@ struct NodeReport {
   std::map<std::string, bool> files{};  ///< whether each file in the unit's command exists
   std::optional<takeover::Listeners> listeners{};
   std::string file_system_uuid{};
+  /// For a service with a file system: the accounts that probably own its data, each with `UID:GID`.
+  std::map<std::string, std::string> data_owners{};
   bool allows_nonlocal_bind = false;
   std::vector<std::uint16_t> open_ports{};  ///< the entry of `ports` for the first address
   ServicePorts ports{};

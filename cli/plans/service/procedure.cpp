@@ -295,6 +295,7 @@ class Update final : public procedure::StepMachine {
     const auto target = derive(state);
     if (!target) return failure_step(target.error());
     summary_.add_node_warnings(checked_);
+    summary_.add_owner_differences(checked_);
     std::ranges::copy(target->change.info, std::back_inserter(summary_.info));
     if (target->change.operations.empty()) summary_.info.push_back(msg::service::already_added(name()));
     summary_.info.push_back(msg::service::checked(join(wanted_.definition.units, ", "), join(prediction_.nodes, ", ")));

@@ -12,8 +12,10 @@
 #include "common/message/codes/service_update.hpp"
 #include "common/message/codes/trial.hpp"
 #include "resmgr/cib/resource_view.hpp"
+#include "resmgr/doctor/host_comparison.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/model/service_units.hpp"
+#include "resmgr/takeover/comparison_findings.hpp"
 
 namespace relevo::cli::service {
 namespace {
@@ -56,6 +58,20 @@ std::string command_that_adds(const Definition& definition, const std::string& r
 void Summary::add_node_warnings(const NodeReports& reports) {
   for (const auto& [node, report] : reports)
     for (const auto& warning : report.warnings) warnings.push_back(msg::service::on_node(node, warning));
+}
+
+void Summary::add_owner_differences(const NodeReports& reports) {
+  // Each account is compared with the first node that has reported it.
+  std::map<std::string, std::string> first_nodes;
+  for (const auto& [node, report] : reports)
+    for (const auto& [account, ids] : report.data_owners) {
+      const auto& reference = first_nodes.try_emplace(account, node).first->second;
+      for (auto& one :
+           relevo::doctor::owner_differences({account}, report.data_owners, reports.at(reference).data_owners)) {
+        one.reference = reference;
+        warnings.push_back(takeover::owner_finding(node, one).text());
+      }
+    }
 }
 
 void Summary::add_local_data(const std::string& service, const std::vector<std::string>& paths) {

@@ -9,6 +9,7 @@
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/notices.hpp"
+#include "resmgr/model/comparison_attributes.hpp"
 #include "resmgr/model/pacemaker_version.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
 
@@ -33,11 +34,12 @@ std::string_view kind_name(Kind kind) {
 
 /// Returns whether the alert's `select` filter accepts the event.
 /// Without a filter, or with an empty one, all events except attribute changes are accepted.
-/// A problem with the witness is an attribute too, but it can prevent the next failover, so it needs no filter.
+/// A problem with the witness or a certificate is an attribute too, but it can spoil a failover, so it needs no filter.
 bool selects(const pugi::xml_node& alert, const Event& event) {
   const auto select = alert.child("select");
   if (!xml::first_element(select))
-    return event.kind != Kind::attribute || event.variables.at("attribute_name") == cib::witness_notice;
+    return event.kind != Kind::attribute || event.variables.at("attribute_name") == cib::witness_notice ||
+           event.variables.at("attribute_name") == model::certificate_alert_attribute;
   constexpr const char* elements[] = {"select_nodes", "select_fencing", "select_resources", "select_attributes"};
   const auto wanted = select.child(elements[static_cast<std::size_t>(event.kind)]);
   if (event.kind != Kind::attribute || !wanted.child("attribute")) return !wanted.empty();

@@ -2,3 +2,4 @@ relevo_fuzz(takeover_record SOURCES fuzz_takeover_record.cpp DEPS relevo_resmgr_
 relevo_fuzz(doctor_facts SOURCES fuzz_doctor_facts.cpp DEPS relevo_cli_diagnosis_doctor)
 relevo_fuzz(storage_files SOURCES fuzz_storage_files.cpp DEPS relevo_resmgr_doctor)
 relevo_fuzz(service_files SOURCES fuzz_service_files.cpp DEPS relevo_cli_diagnosis_trial_plan relevo_resmgr_doctor)
+relevo_fuzz(certificates SOURCES fuzz_certificates.cpp DEPS relevo_resmgr_doctor PkgConfig::SODIUM)

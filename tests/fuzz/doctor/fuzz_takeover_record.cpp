@@ -1,6 +1,7 @@
 // Reads any bytes as the published takeover results of a node. What was read must survive a round trip.
 #include <cstdlib>
 
+#include "resmgr/takeover/comparison.hpp"
 #include "resmgr/takeover/record.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
@@ -13,5 +14,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (listeners && decode_listeners(encode_listeners(*listeners)) != listeners) std::abort();
   const auto observations = decode_observations({reinterpret_cast<const char*>(data), size});
   if (decode_observations(encode_observations(observations, SIZE_MAX)) != observations) std::abort();
+  const auto comparison = decode_comparison({reinterpret_cast<const char*>(data), size});
+  if (decode_comparison(encode_comparison(comparison, SIZE_MAX)) != comparison) std::abort();
   return 0;
 }

@@ -54,3 +54,8 @@ def findings(lab: Lab, area: str = "takeover") -> list[str]:
     for line in lines:
         print("   ", line)
     return lines
+
+
+def check_periodically(lab: Lab, node: str = STANDBY, hourly: bool = False) -> None:
+    command = f"echo '{json.dumps({'all': hourly})}' | relevo host-operation periodic-checks >/dev/null"
+    wait_until("the periodic checks run", lambda: shell(lab, node, command, check=False) == "", 120, 1)

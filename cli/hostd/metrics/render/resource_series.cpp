@@ -6,6 +6,8 @@
 #include "cli/hostd/metrics/render/series.hpp"
 #include "cli/hostd/metrics/render/wanted_instances.hpp"
 #include "resmgr/model/instance_name.hpp"
+#include "resmgr/takeover/comparison_findings.hpp"
+#include "resmgr/takeover/local_data.hpp"
 
 namespace relevo::cli::hostd::metrics {
 namespace {
@@ -98,6 +100,20 @@ void write_operation_series(Writer& out, const nlohmann::json& statistics, const
         out.add({{"resource", id}, {"action", action}}, ratio.get<double>());
 }
 
+void write_certificate_series(Writer& out, const Scrape& scrape, const ClusterState& cluster,
+                              const ResourceTable& resources) {
+  out.gauge("resource_certificate_expiry_timestamp_seconds",
+            "Expiry time of a certificate of the resource on this host.");
+  const auto local = scheduler::find_node(cluster, scrape.local_node);
+  if (!local) return;
+  // Two paths can have the same printable form, and a series must not appear twice.
+  std::map<std::pair<std::string, std::string>, std::int64_t> expiries;
+  for (const auto& one : takeover::comparison_of(cluster.nodes[*local]).certificates)
+    if (resources.contains(one.resource))
+      expiries.try_emplace({one.resource, takeover::printable_path(one.path)}, one.not_after);
+  for (const auto& [key, expiry] : expiries) out.add({{"resource", key.first}, {"path", key.second}}, expiry);
+}
+
 }  // namespace
 
 void write_resource_series(Writer& out, const Scrape& scrape, const ClusterState& cluster,
@@ -131,6 +147,7 @@ void write_resource_series(Writer& out, const Scrape& scrape, const ClusterState
     const auto found = scrape.events.failures.find(std::string(id));
     out.add({{"resource", id}}, found == scrape.events.failures.end() ? 0 : found->second);
   }
+  write_certificate_series(out, scrape, cluster, resources);
   write_failover_series(out, scrape.events, resources);
   write_operation_series(out, scrape.statistics, resources);
 }

@@ -165,6 +165,20 @@ TEST_CASE("An unchecked takeover counts as ready, and has a series of its own") 
   CHECK(value_of(scrape, "resource_takeover_unchecked", "B") == "0");
 }
 
+TEST_CASE("A host exports the expiry of its own certificates") {
+  auto scrape = scrape_of(primitive("A"));
+  auto pair = state_of_n3(scrape)
+                  .append_child("transient_attributes")
+                  .append_child("instance_attributes")
+                  .append_child("nvpair");
+  pair.append_attribute("name") = "#takeover-comparison";
+  pair.append_attribute("value") = "c,A,/tls/a%22.pem,aa,1,1800000000 c,removed,/tls/b.pem,bb,1,2";
+  CHECK(render(scrape).find("resource_certificate") == std::string::npos);
+  scrape.local_node = "n3";
+  CHECK_THAT(render(scrape), Catch::Matchers::Contains(R"(resource="A",path="/tls/a\".pem"} 1800000000)") &&
+                                 !Catch::Matchers::Contains("b.pem"));
+}
+
 TEST_CASE("Only a cluster with a witness has witness series") {
   auto scrape = scrape_of("");
   CHECK(render(scrape).find("witness") == std::string::npos);

@@ -110,6 +110,7 @@ TEST_CASE("alerts: filters select events by kind and attributes by name", "[aler
     CHECK(called(alert(usual), resource) == "a");
     CHECK(called(alert(usual), standby).empty());
     CHECK(called(alert(usual), attribute_event({"n1", "1"}, "relevo-witness", "down")) == "a");
+    CHECK(called(alert(usual), attribute_event({"n1", "1"}, "relevo-certificates", "expired")) == "a");
   }
   CHECK(called(alert("<select><select_nodes/><select_fencing/></select>"), node_lost) == "a");
   CHECK(called(alert("<select><select_nodes/><select_fencing/></select>"), resource).empty());
