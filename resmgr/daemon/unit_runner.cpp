@@ -1,14 +1,12 @@
 // Performs the outputs of executor::ServiceOperation, and passes systemd's replies and signals back to it.
 #include "resmgr/daemon/unit_runner.hpp"
 
-#include <fcntl.h>
-
 #include <algorithm>
 #include <utility>
 #include <vector>
 
-#include "common/io/fd.hpp"
 #include "common/io/file.hpp"
+#include "common/io/package_locks.hpp"
 #include "common/message/codes/resmgrd.hpp"
 #include "resmgr/executor/outcome.hpp"
 #include "resmgr/model/ocf.hpp"
@@ -27,18 +25,6 @@ executor::UnitOperation::Task unit_task_of(const executor::Spawn& spawn) {
   if (spawn.task == "start") return Task::start;
   if (spawn.task == "stop") return Task::stop;
   return spawn.recurring ? Task::monitor : Task::probe;
-}
-
-/// Returns whether dpkg or RPM is changing the installed packages. It takes no lock itself.
-bool is_package_database_locked() {
-  for (const auto* path :
-       {"/var/lib/dpkg/lock-frontend", "/var/lib/rpm/.rpm.lock", "/usr/lib/sysimage/rpm/.rpm.lock"}) {
-    const io::Fd file(::open(path, O_RDONLY | O_CLOEXEC));
-    struct flock lock{};
-    lock.l_type = F_RDLCK;
-    if (file.valid() && ::fcntl(file.get(), F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK) return true;
-  }
-  return false;
 }
 
 }  // namespace
@@ -201,7 +187,7 @@ void UnitRunner::start_ordering_target() {
 
 void UnitRunner::check_package_lock(executor::RunToken token) {
   const auto is_locked = std::make_shared<bool>(false);
-  lock_reader_.add([is_locked] { *is_locked = is_package_database_locked(); },
+  lock_reader_.add([is_locked] { *is_locked = io::is_package_database_locked(); },
                    [this, token, is_locked] {
                      if (const auto run = runs_.find(token); run != runs_.end())
                        perform(token, run->second->operation.on_package_lock(*is_locked, loop_.now()));
