@@ -11,3 +11,4 @@ relevo_fuzz(corosync_libraries SOURCES fuzz_corosync_libraries.cpp DEPS relevo_m
 relevo_fuzz(provider_replies SOURCES fuzz_provider_replies.cpp DEPS relevo_agents_hooks_providers)
 relevo_fuzz(run_file SOURCES fuzz_run_file.cpp DEPS relevo_cli_plans_run)
 relevo_fuzz(temporary_record SOURCES fuzz_temporary_record.cpp DEPS relevo_resmgr_temporary)
+relevo_fuzz(process_maps SOURCES fuzz_process_maps.cpp DEPS relevo_cli_plans_update)

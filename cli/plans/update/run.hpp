@@ -133,6 +133,10 @@ struct Run {
   [[nodiscard]] bool restarts_coordinator() const {
     return current == coordinator && phase >= Phase::command && phase <= Phase::rejoin;
   }
+  /// Returns whether a node reboots after the command job `finished`.
+  [[nodiscard]] bool reboots(const Job& finished) const {
+    return reboot == Reboot::always || (reboot == Reboot::automatic && finished.needs_reboot);
+  }
   /// Returns the number of nodes whose update is complete.
   [[nodiscard]] std::size_t updated_nodes() const;
   bool operator==(const Run&) const = default;

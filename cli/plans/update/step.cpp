@@ -115,7 +115,7 @@ class Stepper {
     if (job->state == JobState::failed) return stop(job_failure(*job));
     node().boot_id = job->boot_id;
     node().restart = job->has_replaced_daemons ? JobKind::restart_daemons : JobKind::none;
-    if (run_.reboot == Reboot::always || (run_.reboot == Reboot::automatic && job->needs_reboot))
+    if (run_.reboots(*job))
       node().restart = JobKind::reboot;
     else if (job->needs_reboot)
       note("Warning: " + msg::update::reboot_omitted().text());

@@ -20,6 +20,7 @@ ExecStart=/bin/sleep infinity
 DISK = "/dev/lab-disk1"
 COUNT = "echo >> /var/lib/app.updates"
 HELD = f"{COUNT}; echo waiting; until test -e /run/release; do sleep 0.2; done"
+HOLD_LOCK = "import fcntl, time; file = open('/var/lib/dpkg/lock-frontend', 'w'); fcntl.lockf(file, fcntl.LOCK_EX); time.sleep(600)"
 
 
 def update(lab: Lab, node: str, arguments: str, *expected: str, status: int = 0) -> None:
@@ -46,6 +47,12 @@ def counts(lab: Lab, name: str) -> list[int]:
 
 def standby_nodes(lab: Lab) -> list[str]:
     return [node for node in lab.nodes() if shell(lab, node, "crm_standby -G -q") == "on"]
+
+
+def hold_package_lock(lab: Lab, node: str) -> None:
+    """Holds the lock of dpkg until the unit other-manager stops."""
+    shell(lab, node, f"systemd-run --unit other-manager python3 -c {shlex.quote(HOLD_LOCK)}")
+    wait_until("the package database is locked", lambda: "lock-frontend" in shell(lab, node, "lslocks -u"))
 
 
 def refusals(lab: Lab) -> None:
@@ -122,6 +129,16 @@ def concurrent_starts(lab: Lab) -> None:
     expect(counts(lab, "updates") == [0, 1], "a cancelled update touches no other node")
 
 
+def cancelled_wait(lab: Lab) -> None:
+    hold_package_lock(lab, "nodo2")
+    start_and_disconnect(lab, "nodo1", f"--run '{COUNT}'")
+    wait_for_progress(lab, "nodo1", "for another package manager")
+    update(lab, "nodo1", "--cancel", "was cancelled")
+    shell(lab, "nodo2", "systemctl stop other-manager; relevo node unstandby")
+    wait_until("the job ends", lambda: not is_active(lab, "nodo2", "relevo-update-job"))
+    expect(counts(lab, "updates") == [0, 0], "a command that waits for a package manager does not start after a cancel")
+
+
 def interrupted_command(lab: Lab) -> None:
     start_and_disconnect(lab, "nodo2", f"--run '{HELD}'")
     wait_for_progress(lab, "nodo1", "| waiting")
@@ -187,7 +204,7 @@ def reboots(lab: Lab) -> None:
 
 
 SHORT = [refusals, signatures, failed_command]
-SCENARIOS = {one.__name__: one for one in [*SHORT, failed_trial, failed_start, concurrent_starts, interrupted_command,
+SCENARIOS = {one.__name__: one for one in [*SHORT, failed_trial, failed_start, concurrent_starts, cancelled_wait, interrupted_command,
                                            lost_coordinator, upgrade, reboots]}
 
 

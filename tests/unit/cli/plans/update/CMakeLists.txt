@@ -1,2 +1,2 @@
-relevo_test(unit_update_plan SOURCES test_update_plan.cpp test_update_preview.cpp
+relevo_test(unit_update_plan SOURCES test_update_plan.cpp test_update_preview.cpp test_package_managers.cpp
   DEPS relevo_cli_plans_update nlohmann_json::nlohmann_json)
