@@ -86,7 +86,8 @@ void write_device(const edit::EditContext& context, const DeviceChange& change, 
   if (is_new) {
     // A device whose monitor has failed counts as broken. It should recover by itself after a restart of the BMC.
     edit::add_block(draft, primitive, "meta_attributes", {{"failure-timeout", "10min"}});
-    edit::write_operation(draft, primitive, {"monitor", {{"interval", "60s"}}}, true);
+    // Each monitor starts a fence agent, which is a large part of an idle node's load, and logs in to the device.
+    edit::write_operation(draft, primitive, {"monitor", {{"interval", "10min"}}}, true);
   }
   const std::string prefix(model::secret_attribute_prefix);
   edit::Pairs stored{{prefix + secret, *encrypted}};

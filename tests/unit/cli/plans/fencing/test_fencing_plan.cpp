@@ -296,3 +296,14 @@ TEST_CASE("a revert keeps a new machine unless a test has disproved it, and undo
   CHECK(kept("2-2-2-2-2", "1-1-1-1-1", "n1").empty());
   CHECK(kept("3-3-3-3-3", "1-1-1-1-1", "n1", {"n2"}) == Nodes{"n1", "n2"});
 }
+
+TEST_CASE("a new device is monitored every 10 minutes, and an existing one keeps its interval") {
+  const auto interval = [](const cib::Document& document, const char* id) {
+    return edit::find_resource(document, id).value().child("operations").child("op").attribute("interval");
+  };
+  const auto before = with_devices(pair_with(""), "libvirt", {{"n1", {.uuid = "1-1-1-1-1"}}});
+  interval(before, "fence-n1").set_value("60s");
+  const auto after = with_devices(before, "libvirt", {{"n1", {.uuid = "2-2-2-2-2"}}, {"n2", {.uuid = "3-3-3-3-3"}}});
+  CHECK(std::string(interval(after, "fence-n1").value()) == "60s");
+  CHECK(std::string(interval(after, "fence-n2").value()) == "10min");
+}
