@@ -19,6 +19,7 @@ from baseline import needs_of, readelf
 AGENTS = "lib/relevo/ocf/resource.d"
 PROGRAMS = ("bin/relevo", "sbin/relevo-membershipd", "sbin/relevo-resmgrd", "sbin/relevo-metrics",
             f"{AGENTS}/heartbeat/IPaddr2", f"{AGENTS}/relevo/healthcheck", f"{AGENTS}/relevo/tracker")
+LOADED_AT_RUN_TIME = ("libssl.so.3",)  # by healthcheck, for HTTPS
 STATE = "/var/lib/relevo-run"
 # The architecture of the image, the directory of Debian's libraries, and the loader.
 PROCESSORS = {"X86-64": ("amd64", "x86_64-linux-gnu", "lib64/ld-linux-x86-64.so.2"),
@@ -56,8 +57,8 @@ def find_file(system: Path, name: str) -> Path:
 
 def root_files(prefix: Path, system: Path, triplet: str, loader: str) -> dict[str, Content]:
     programs = {f"usr/{name}": prefix / name for name in PROGRAMS} | {"bin/sh": find_file(system, "bin/dash")}
-    libraries: dict[str, Path] = {}
-    pending = list(programs.values())
+    libraries = {name: find_file(system, f"lib/{triplet}/{name}") for name in LOADED_AT_RUN_TIME}
+    pending = [*programs.values(), *libraries.values()]
     while pending:
         for name in needs_of(pending.pop()).keys() - libraries.keys() - {Path(loader).name}:
             libraries[name] = find_file(system, f"lib/{triplet}/{name}")

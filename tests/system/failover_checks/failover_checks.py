@@ -47,6 +47,8 @@ def agent_probes(lab: Lab) -> None:
     failing = ["http /missing", "https /health", "https :80/", "tcp 81", "process missing", "file /missing", "command exit 3"]
     passed = [one for one in passing + failing if shell(lab, "nodo1", f"{AGENT} check-once '{one}' && echo ok", check=False) == "ok"]
     expect(passed == passing, f"each kind of check passes and fails: {passed}")
+    loaded = set(re.findall(r"calling init: \S*/(lib[^./]+)\.so", shell(lab, "nodo1", f"LD_DEBUG=libs {AGENT} check-once 'http /'")))
+    expect(loaded == {"libc"} or bool(loaded & {"libasan", "libtsan"}), f"a plain HTTP check loads only the C library: {loaded}")
 
 
 def kinds(lab: Lab) -> None:
