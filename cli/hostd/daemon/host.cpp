@@ -27,7 +27,8 @@ Host::Host(io::Loop& loop, HostSettings settings, Identity identity, SharedStore
       helper_(loop, settings_.root.hostd_helper_socket()),
       peers_(loop, identity_),
       hosts_(loop, shared_data_, peers_, std::bind_front(&Host::serve_host, this)),
-      replicator_(loop, shared_data_, peers_, [this] { certificate_.create_if_needed(); }),
+      replicator_(
+          loop, shared_data_, peers_, [this] { certificate_.create_if_needed(); }, settings_.sync),
       certificate_(loop, shared_data_, helper_, replicator_,
                    [this](const io::Certificate& certificate) { return server_->use_certificate(certificate); }),
       accounts_(shared_data_, helper_),
@@ -37,7 +38,8 @@ Host::Host(io::Loop& loop, HostSettings settings, Identity identity, SharedStore
       setup_coordinator_(settings_.root, shared_data_, hosts_, helper_, certificate_),
       setup_recovery_(loop, hosts_, helper_),
       multi_host_(loop, shared_data_, hosts_, helper_),
-      history_sync_(loop, shared_data_, hosts_, helper_),
+      history_sync_(loop, shared_data_, hosts_, helper_, settings_.sync,
+                    [this](const std::string& name) { replicator_.sync_with(name); }),
       local_server_(loop, accounts_, std::bind_front(&Host::execute, this)) {
   add_trust_handlers();
   add_credential_handlers();
@@ -98,6 +100,10 @@ void Host::add_cluster_handlers() {
       cluster_key_auth_.authenticate_cluster_nodes();  // authenticate to the nodes of the new cluster
       respond.end(reply);
     });
+  });
+  handlers_.add(ops.fetch_history, [this](const HistorySummary& theirs, const Responder& responder) {
+    helper_.send(ops.fetch_history.wire.name, encode(theirs), responder);
+    history_sync_.note_request(shared_data_.name_of(responder.sender.key), theirs);
   });
   // The name comes from the verified key, so a host can add or remove only itself.
   handlers_.add(ops.add_sender, [this](const NodeAddress&, const Respond<>& respond) {

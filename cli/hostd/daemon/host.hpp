@@ -32,6 +32,7 @@ struct HostSettings {
   io::Root root;
   std::string name;  ///< the system's host name
   Address listen{Address::Family::none, {}, default_port, 0};
+  SyncIntervals sync{};
 };
 
 /// Owns the components of the network process, connects them, and dispatches requests to them.

@@ -1,6 +1,7 @@
 // Sends the shared data to the other hosts, and merges the copies that they return.
 #include "cli/hostd/daemon/replicator.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "cli/hostd/daemon/fan_out.hpp"
@@ -9,21 +10,23 @@
 namespace relevo::cli::hostd {
 namespace {
 
-constexpr Duration sync_delay = std::chrono::milliseconds(20), sync_interval = 60s, initial_sync_timeout = 2s,
-                   relay_delay = 2s;
+constexpr Duration sync_delay = std::chrono::milliseconds(20), initial_sync_timeout = 2s, relay_delay = 2s;
 
 }  // namespace
 
-Replicator::Replicator(io::Loop& loop, SharedData& shared_data, Peers& peers, std::function<void()> on_sync)
+Replicator::Replicator(io::Loop& loop, SharedData& shared_data, Peers& peers, std::function<void()> on_sync,
+                       SyncIntervals intervals)
     : shared_data_(shared_data),
       peers_(peers),
       on_sync_(std::move(on_sync)),
+      intervals_(intervals),
       sync_delay_timer_(loop),
       periodic_sync_timer_(loop),
-      initial_sync_timer_(loop) {}
+      initial_sync_timer_(loop),
+      retry_timer_(loop) {}
 
 void Replicator::start() {
-  periodic_sync_timer_.after(sync_interval, [this] { sync_with_some(); });
+  periodic_sync_timer_.after(intervals_.full, [this] { sync_with_some(); });
   // Publish the current port, in case it changed in hostd.conf.
   if (auto own = shared_data_.store().get("host/" + shared_data_.own_name());
       own.is_object() && own.value("port", 0) != shared_data_.own_port()) {
@@ -59,9 +62,9 @@ void Replicator::sync_with_some() { start_round(limit_fan_out(shared_data_.other
 
 void Replicator::start_round(const std::vector<std::string>& names) {
   is_relay_scheduled_ = false;
-  periodic_sync_timer_.after(sync_interval, [this] { sync_with_some(); });
+  periodic_sync_timer_.after(intervals_.full, [this] { sync_with_some(); });
   if (initial_sync_done_) on_sync_();
-  for (const auto& name : names) sync_with(name, [](const Reply&) {});
+  for (const auto& name : names) sync_with(name);
 }
 
 void Replicator::sync_once(std::function<void(std::map<std::string, Reply>)> done) {
@@ -73,8 +76,9 @@ void Replicator::sync_once(std::function<void(std::map<std::string, Reply>)> don
 
 void Replicator::sync_with(const std::string& name, std::function<void(Reply)> done) {
   const auto to = destination_of(name, shared_data_.store().get("host/" + name));
-  const auto on_reply = [this, done = std::move(done)](const Answered<Text>& reply) {
-    if (reply.ok()) shared_data_.merge(reply.answer.text);
+  const auto on_reply = [this, name, done = std::move(done)](const Answered<Text>& reply) {
+    // A success does not cancel a retry, because it can be the late answer to a request with older data.
+    reply.ok() ? shared_data_.merge(reply.answer.text) : retry_later(name);
     done(reply);
   };
   peers_.request(to, ops.exchange_shared_data, {shared_data_.store().text()}, [this, to, on_reply](const auto& reply) {
@@ -84,6 +88,20 @@ void Replicator::sync_with(const std::string& name, std::function<void(Reply)> d
     fallback.port = shared_data_.own_port();
     peers_.request(fallback, ops.exchange_shared_data, {shared_data_.store().text()}, on_reply);
   });
+}
+
+void Replicator::retry_later(const std::string& name) {
+  if (missed_.empty()) retry_timer_.after(intervals_.retry, [this] { retry(); });
+  missed_.insert(name);
+}
+
+void Replicator::retry() {
+  // A host may have been removed since its failure.
+  auto names = shared_data_.other_hosts();
+  std::erase_if(names, [this](const std::string& name) { return !missed_.contains(name); });
+  missed_.clear();
+  const auto chosen = limit_fan_out(names);
+  for (const auto& name : names) std::ranges::count(chosen, name) != 0 ? sync_with(name) : retry_later(name);
 }
 
 }  // namespace relevo::cli::hostd

@@ -55,7 +55,7 @@ class Neighbour {
   /// Writes `book` to disk and starts the daemon.
   void start(std::uint16_t port = 0) {
     REQUIRE(io::write_file_durably(hostd::shared_store_file(root()), book.text(), 0600));
-    auto made = hostd::Host::make(loop_, {root(), name_, *parse_ip(address_, port)});
+    auto made = hostd::Host::make(loop_, {root(), name_, *parse_ip(address_, port), intervals});
     REQUIRE(made);
     host = std::move(*made);
     REQUIRE(host->listen());
@@ -75,6 +75,7 @@ class Neighbour {
   std::map<std::string, json> answers;  ///< the helper's reply to each request
   io::HttpHandler browse = [](const io::HttpRequest&, const io::HttpExchange&) {};  ///< handles HTTP requests
   io::HttpLimits limits;                                                            ///< the limits for `browse`
+  hostd::SyncIntervals intervals;
   std::unique_ptr<hostd::Host> host;
 
  private:

@@ -113,3 +113,21 @@ TEST_CASE("replication: a host sends its own change to all of many hosts, and re
   loop.run();
   CHECK(hosts_with("session/ended/eva") == 4);
 }
+
+TEST_CASE("replication: a change reaches a host that refused it at first and does not ask by itself", "[hostd]") {
+  io::Loop loop;
+  Neighbour author(loop, "nodo1"), other(loop, "nodo2");
+  author.intervals.retry = 20ms;
+  other.start();
+  author.book.put("host/nodo2", other.entry(other.port()), "nodo1");
+  author.book.put("session/ended/ana", {{"0123", 44200}}, "nodo1");
+  author.start();
+  std::optional<unsigned> status;
+  author.host->replicator().sync_with("nodo2", [&](const hostd::Reply& reply) { status = reply.status; });
+  run_until(loop, [&] { return status.has_value(); });
+  CHECK(status != 200U);
+
+  // Without an address, the other host cannot start an exchange.
+  other.host->shared_data().write("host/nodo1", {{"key", author.key}, {"address", ""}});
+  run_until(loop, [&] { return other.host->shared_data().store().get("session/ended/ana").is_object(); });
+}
