@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "cli/diagnosis/doctor/publication.hpp"
-#include "cli/diagnosis/trial/package_managers.hpp"
 #include "cli/diagnosis/trial/plan/plan.hpp"
 #include "cli/diagnosis/trial/plan/schedule.hpp"
 #include "cli/diagnosis/trial/trial.hpp"
@@ -14,6 +13,7 @@
 #include "cli/support/process.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
+#include "common/io/package_locks.hpp"
 #include "resmgr/doctor/check_options.hpp"
 #include "resmgr/model/trial_start.hpp"
 #include "resmgr/takeover/dependencies.hpp"
@@ -102,7 +102,7 @@ void run_scheduled(const io::Root& root) {
     auto& subjects = agenda.subjects;
     std::erase_if(subjects,
                   [&](const auto& one) { return tried.contains(one.first) || earliest(one.second) > horizon; });
-    if (subjects.empty() || is_package_manager_running()) break;
+    if (subjects.empty() || io::is_package_manager_running()) break;
     std::ranges::stable_sort(subjects, {}, [](const auto& one) { return earliest(one.second); });
     const auto now = io::local_now().at.seconds;
     if (const auto wait = earliest(subjects.front().second) - now; wait > 0) {
@@ -130,7 +130,7 @@ void announce_next_trial(const io::Root& root) {
   const auto path = next_trial_file(root);
   if (next == INT64_MAX) return (void)::unlink(path.c_str());
   if (const auto now = io::local_now().at.seconds; next <= now)
-    next = is_package_manager_running() ? now + recheck_seconds : 0;
+    next = io::is_package_manager_running() ? now + recheck_seconds : 0;
   (void)io::write_file_durably(path, std::to_string(next), 0600);
 }
 

@@ -9,11 +9,11 @@
 #include "cli/diagnosis/doctor/listeners.hpp"
 #include "cli/diagnosis/doctor/publication.hpp"
 #include "cli/diagnosis/trial/overlap.hpp"
-#include "cli/diagnosis/trial/package_managers.hpp"
 #include "cli/diagnosis/trial/plan/plan.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
+#include "common/io/package_locks.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/trial.hpp"
@@ -199,7 +199,7 @@ class Round {
     trial.failed_part = static_cast<std::size_t>(failed - steps.begin());
     // An upgrade or a deployment that began during the trial may have left the files incomplete.
     const auto has_changed = [&](const Step& step) { return starts[step.resource].changed_at >= trial.at; };
-    if (trial.is_scheduled && (std::ranges::any_of(steps, has_changed) || is_package_manager_running()))
+    if (trial.is_scheduled && (std::ranges::any_of(steps, has_changed) || io::is_package_manager_running()))
       trial.obstacle = Obstacle::cancelled;
     return trial;
   }
