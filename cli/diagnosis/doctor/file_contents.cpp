@@ -2,6 +2,7 @@
 #include "cli/diagnosis/doctor/file_contents.hpp"
 
 #include <fcntl.h>
+#include <fmt/format.h>
 #include <sys/stat.h>
 #include <sys/xattr.h>
 #include <unistd.h>

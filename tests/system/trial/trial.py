@@ -186,6 +186,14 @@ def renewal(lab: Lab) -> None:
     wait_until("the service is ready again without a command", lambda: readiness(lab, "nginx-check").startswith("ready"), 600, 1)
     expect(readiness(lab, "nginx").startswith("ready"), "the unit is ready too")
 
+    # A trial cannot reach this backend, so its health check fails after the unit has started.
+    shell(lab, ACTIVE, "systemd-run --unit backend python3 -m http.server -d /var/www/html 8000")
+    wait_until("the backend listens", lambda: shell(lab, ACTIVE, "ss -Hltn sport = 8000"), 60, 0.2)
+    on_both(lab, "echo 'server { listen 80; location / { proxy_pass http://172.31.0.11:8000; } }' > /etc/nginx/sites-enabled/default")
+    expect("its trial start failed" in shell(lab, ACTIVE, "relevo service update nginx --start-timeout 5s"), "the trial of the proxy fails")
+    expect(readiness(lab, "nginx").startswith("unchecked"), "a failed trial does not count for the unit that has started")
+    expect("was not repeated" in shell(lab, ACTIVE, "relevo service update nginx"), "an update does not wait for a trial that cannot pass")
+
 
 def test() -> None:
     need_program(*(("dnsmasq", "dnsmasq-base") if sys.argv[1] == "limits" else ("nginx", "nginx-light")))
