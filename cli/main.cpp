@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/admin/alerts/notifier_run.hpp"
 #include "cli/admin/cluster/dlm_stop.hpp"
 #include "cli/diagnosis/report/report.hpp"
 #include "cli/commands/api/api.hpp"
@@ -223,7 +224,7 @@ std::vector<CommandGroup> command_groups() {
         {"fencing", "Set up and test fencing, or show how each node is fenced", fencing::commands, "status"},
         pcs_command("property", "Show or set cluster properties"),
         {"secret", "Store passwords and other secret parameters in encrypted form", secret::commands},
-        pcs_command("alert", "Manage alert agents and their recipients"),
+        pcs_command("alert", "Report incidents by mail or webhook, and manage alert agents"),
         pcs_command("tag", "Manage tags (named sets of resources)"),
         pcs_command("cib", "Set the descriptions of configuration elements"),
         pcs_command("acl", "Manage access control lists"),
@@ -270,6 +271,7 @@ CommandTable verbs() {
                           Usage("NAME", 1, 1, "Perform the request on standard input for relevo-hostd.")));
   for (auto& command : update::unit_commands()) table.push_back(std::move(command));
   table.push_back(drill::sandbox_command());
+  table.push_back(alert_admin::notifier_command());
   for (const auto& name : field_names())
     table.push_back({name, "", [name](const Args& args) { return run_as(name, args); }});
   return table;

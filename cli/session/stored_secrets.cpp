@@ -31,6 +31,15 @@ Status share_secret_keys(Session& session, const secrets::Keys& keys) {
   return pass(answer.error());
 }
 
+Result<secrets::Keys> prepare_secret_keys(Session& session, const io::Root& root) {
+  // This request has no keys. If the cluster refuses it, no key file is created.
+  if (auto allowed = share_secret_keys(session, {}); !allowed) return pass(allowed.error());
+  auto keys = secrets::load_or_create_keys(root);
+  if (!keys) return pass(keys.error());
+  if (auto shared = share_secret_keys(session, *keys); !shared) return pass(shared.error());
+  return keys;
+}
+
 Result<std::string> read_secret(const io::Root& root, const cib::Document& document, std::string_view resource,
                                 std::string_view parameter) {
   const auto stored = stored_form(document, resource, parameter);
@@ -42,11 +51,8 @@ Result<std::string> read_secret(const io::Root& root, const cib::Document& docum
 Result<std::string> encrypt_secret(Session& session, const io::Root& root, pugi::xml_node primitive,
                                    std::string_view parameter, std::string_view value) {
   if (auto ok = secrets::check_secret(primitive, parameter, value); !ok) return pass(ok.error());
-  // This request has no keys. If the cluster refuses it, no key file is created.
-  if (auto allowed = share_secret_keys(session, {}); !allowed) return pass(allowed.error());
-  const auto keys = secrets::load_or_create_keys(root);
+  const auto keys = prepare_secret_keys(session, root);
   if (!keys) return pass(keys.error());
-  if (auto shared = share_secret_keys(session, *keys); !shared) return pass(shared.error());
   const auto resource = xml::attribute_or(primitive, "id");
   const auto stored = stored_form(session.document(), resource, parameter);
   if (secrets::decrypt(*keys, resource, parameter, stored).value_or("") == value) return std::string(stored);

@@ -17,6 +17,10 @@ namespace relevo::cli::session {
 /// Errors: unsupported, for a CIB file or while a member runs an older release; permission.
 Status share_secret_keys(Session& session, const secrets::Keys& keys);
 
+/// Returns the keys of this node, after it has created the first one if necessary and has shared them.
+/// Errors: those of share_secret_keys().
+Result<secrets::Keys> prepare_secret_keys(Session& session, const io::Root& root);
+
 /// Returns the decrypted value of a parameter. Errors: not_found, invalid (damaged), permission.
 Result<std::string> read_secret(const io::Root& root, const cib::Document& document, std::string_view resource,
                                 std::string_view parameter);

@@ -3,6 +3,8 @@
 
 #include <unistd.h>
 
+#include <algorithm>
+
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
@@ -75,7 +77,7 @@ void AlertRunner::set_agents(std::map<std::string, std::string> programs) {
 }
 
 void AlertRunner::check_agents() {
-  if (programs_.empty() && errors_.empty() && checks_ == 0) return recheck_timer_.cancel();
+  if (programs_.empty() && agent_errors_.empty() && checks_ == 0) return recheck_timer_.cancel();
   ++checks_;
   const auto missing = std::make_shared<std::vector<UserMessage>>();
   file_checker_.add(
@@ -95,7 +97,29 @@ void AlertRunner::on_agents_checked(const std::vector<UserMessage>& missing) {
     recheck_timer_.cancel();
   else
     recheck_timer_.after(agent_recheck_interval, [this] { check_agents(); });
-  if (auto errors = join_messages(missing, ", "); errors != errors_) on_errors_changed_(errors_ = std::move(errors));
+  agent_errors_ = missing;
+  publish_errors();
+}
+
+void AlertRunner::set_delivery_error(const std::string& alert, const UserMessage& error) {
+  const auto named = error.empty() ? error : msg::resmgrd::alert_error(alert, error);
+  if (std::exchange(delivery_errors_[alert], named) != named && !named.empty()) log::write(Level::warning, named);
+  if (named.empty()) delivery_errors_.erase(alert);
+  publish_errors();
+}
+
+void AlertRunner::publish_errors() {
+  auto all = agent_errors_;
+  for (const auto& [alert, error] : delivery_errors_) {
+    // A missing sendmail also makes each delivery fail.
+    const auto is_same_alert = [&](const UserMessage& one) { return one.argument("alert") == error.argument("alert"); };
+    if (std::ranges::none_of(agent_errors_, is_same_alert)) all.push_back(error);
+  }
+  if (auto errors = join_messages(all, ", "); errors != errors_) on_errors_changed_(errors_ = std::move(errors));
+}
+
+void AlertRunner::preload(const std::string& program, std::function<void()> done) {
+  file_checker_.add([program] { preload_program(program); }, std::move(done));
 }
 
 void AlertRunner::run(std::vector<alerts::Call> calls) {

@@ -33,6 +33,10 @@ class AlertRunner {
   /// Sets the handler for changes of that check's result. It gets the errors as one message, which is empty if there
   /// are none.
   void on_errors_changed(std::function<void(const UserMessage&)> handler) { on_errors_changed_ = std::move(handler); }
+  /// Adds the error of a built-in alert to those errors. An empty message removes it.
+  void set_delivery_error(const std::string& alert, const UserMessage& error);
+  /// Calls `done` when the program can be started without waiting for a disk.
+  void preload(const std::string& program, std::function<void()> done);
   /// Starts the calls in the given order. Up to eight run at a time for each alert and recipient, so an agent that
   /// hangs delays only the calls for the same recipient.
   void run(std::vector<alerts::Call> calls);
@@ -49,6 +53,7 @@ class AlertRunner {
   /// Checks the agent paths, and schedules another check while any is unusable.
   void check_agents();
   void on_agents_checked(const std::vector<UserMessage>& missing);
+  void publish_errors();
   void enqueue(const UserMessage& name, const std::string& alert, Result<io::ChildSpec> spec);
   void notify_if_idle();
   void log_once(const UserMessage& error);
@@ -64,6 +69,8 @@ class AlertRunner {
   std::map<UserMessage, RecipientQueue> queues_;
   std::set<UserMessage> logged_errors_;  ///< the errors that have been logged
   std::map<std::string, std::string> programs_;
+  std::vector<UserMessage> agent_errors_;
+  std::map<std::string, UserMessage> delivery_errors_;  ///< by alert ID
   UserMessage errors_;
   std::function<void(const UserMessage&)> on_errors_changed_ = [](const UserMessage&) {};
   std::function<void()> on_idle_;

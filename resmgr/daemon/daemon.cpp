@@ -260,6 +260,7 @@ void Daemon::perform(controller::Output& output) {
   for (const auto& command : output.commands) perform(command);
   if (claims_)
     for (const auto& claim : output.claims) claims_->announce_claim(claim);
+  notifiers_.observe(output);
   if (output.alert_programs) alerts_.set_agents(std::move(*output.alert_programs));
   alerts_.run(std::move(output.alerts));
   rollback_.observe(output);

@@ -30,6 +30,7 @@
 #include "resmgr/daemon/lease_guard.hpp"
 #include "resmgr/daemon/lease_keeper.hpp"
 #include "resmgr/daemon/link_watch.hpp"
+#include "resmgr/daemon/notifier_runner.hpp"
 #include "resmgr/daemon/operation_statistics.hpp"
 #include "resmgr/daemon/restart_files.hpp"
 #include "resmgr/daemon/rollback_runner.hpp"
@@ -134,6 +135,7 @@ class Daemon {
   std::unique_ptr<AgentRunner> runner_;
   std::unique_ptr<UnitKeeper> units_;  ///< null on a host without systemd
   AlertRunner alerts_;
+  NotifierRunner notifiers_{loop_, root_, controller_, alerts_};
   RollbackRunner rollback_{loop_, controller_, [this](controller::Input input) { feed(std::move(input)); },
                            [this](const controller::Output& event) { write_down(event); }};
   CutOffRule cut_off_rule_;  ///< for a guard that is created later

@@ -94,6 +94,30 @@ EditResult remove_alerts(const EditContext& context, const std::vector<std::stri
   return remove_from_alerts(context, ids, "alert", msg::edit::alert_missing);
 }
 
+std::string new_alert_id(const cib::Document& document, const std::string& base) {
+  return new_id(Draft(document), base);
+}
+
+EditResult set_alert(const EditContext& context, const AlertSpec& spec, const std::string& recipient) {
+  EditResult change;
+  Draft draft(context.document);
+  auto alert = xml::child(draft.section("alerts"), "alert", spec.id);
+  if (!alert) {
+    check_new_id(draft, change, spec.id);
+    alert = draft.section("alerts").append_child("alert");
+    xml::set_attribute(alert, "id", spec.id);
+  }
+  apply_alert_spec(draft, alert, "path", spec, change);
+  if (!recipient.empty() && !alert.find_child_by_attribute("recipient", "value", recipient.c_str())) {
+    while (alert.child("recipient")) alert.remove_child("recipient");
+    auto added = alert.append_child("recipient");
+    xml::set_attribute(added, "id", new_id(draft, spec.id + "-recipient"));
+    xml::set_attribute(added, "value", recipient);
+  }
+  change.operations = draft.operations();
+  return change;
+}
+
 EditResult add_recipient(const EditContext& context, const std::string& id, const AlertSpec& spec) {
   EditResult change;
   Draft draft(context.document);

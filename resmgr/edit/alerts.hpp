@@ -23,6 +23,11 @@ struct AlertSpec {
 [[nodiscard]] EditResult update_alert(const EditContext& context, const AlertSpec& spec);
 [[nodiscard]] EditResult remove_alerts(const EditContext& context, const std::vector<std::string>& ids);
 
+/// Returns `base`, or a similar ID if the document has that one.
+[[nodiscard]] std::string new_alert_id(const cib::Document& document, const std::string& base);
+/// Creates or updates the alert `spec.id`. Unless `recipient` is empty or the alert has it, it replaces the recipients.
+[[nodiscard]] EditResult set_alert(const EditContext& context, const AlertSpec& spec, const std::string& recipient);
+
 [[nodiscard]] EditResult add_recipient(const EditContext& context, const std::string& alert, const AlertSpec& spec);
 [[nodiscard]] EditResult update_recipient(const EditContext& context, const AlertSpec& spec);
 [[nodiscard]] EditResult remove_recipients(const EditContext& context, const std::vector<std::string>& ids);

@@ -66,6 +66,7 @@ const AttributeRow* find_attribute_row(AttributeKind kind, std::string_view name
       {node, "relevo-migrate", other_resources},
       {node, "relevo-migrate-fencing", other_resources},
       {node, "relevo-missed-fencing", other_resources},
+      {node, "relevo-notifier-*", other_resources},
       {node, "relevo-power-on*", other_resources},
       {node, "relevo-run-loaded", other_resources},
       {node, "relevo-safe-mode", other_resources},

@@ -136,6 +136,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "resmgr/dlm_fencing/library": [*COMMON, *MODEL, "resmgr/client", "resmgr/dlm_fencing", "membership/corosync/libraries/connection.hpp"],
     "resmgr/takeover": SCHEDULER,
     "resmgr/forecast": [*SCHEDULER, "resmgr/takeover", "common/sbd", "membership/quorum"],
+    "resmgr/notifier": [*SCHEDULER, "resmgr/events/log", "resmgr/forecast", "resmgr/takeover"],
     "resmgr/explain": [*SCHEDULER, "resmgr/forecast"],
     "resmgr/doctor": [*SCHEDULER, "resmgr/cib/attributes", "resmgr/explain", "resmgr/forecast", "resmgr/takeover",
                       "resmgr/unit_guard", "resmgr/events/log"],
@@ -163,6 +164,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/admin/witness": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/hostd/protocol", "cli/hostd/client"],
     "cli/reports": [*SERVICES, "cli/plans/service", "cli/support", "cli/supervisor", "cli/session"],
     "cli/admin/cib": [*SERVICES, "cli/support", "cli/session"],
+    "cli/admin/alerts": [*SERVICES, "common/http", "resmgr/notifier", "cli/support", "cli/session", "cli/admin/cib"],
     "cli/admin/node": [*SERVICES, "cli/support", "cli/supervisor", "cli/session", "cli/admin/cib"],
     "cli/admin/resource": [*SERVICES, "cli/support", "cli/session", "cli/admin/cib"],
     "cli/diagnosis/simulation": [*SERVICES, "cli/support", "cli/session"],
@@ -209,7 +211,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/compat/pacemaker": [*SHARED, "cli/compat/tool"],
     "cli/compat/pacemaker/crm_mon": [*SHARED, "cli/compat/tool"],
     "cli/compat/pacemaker/crm_simulate": [*SHARED, "cli/compat/tool"],
-    "cli/compat/pcs": SHARED,
+    "cli/compat/pcs": [*SHARED, "cli/admin/alerts"],
     "cli/compat/sbd": SHARED,
     "cli/import/keepalived": [*SHARED, "cli/plans/run"],
     "cli/import/pacemaker": SHARED,
@@ -220,7 +222,8 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/hostd/daemon": [*SHARED, LEVEL, "cli/hostd/core", "cli/hostd/helper"],
     "cli/hostd/api": [*SHARED, "cli/hostd/core", "cli/hostd/daemon", "cli/hostd/web"],
     "cli/hostd/pcsd": [*SHARED, "cli/hostd/core", "cli/hostd/daemon", "cli/hostd/api"],
-    "cli/hostd/metrics/render": [*SCHEDULER, "resmgr/events/log", "resmgr/status/pacemaker", "resmgr/manifest/state", "resmgr/takeover"],
+    "cli/hostd/metrics/render": [*SCHEDULER, "resmgr/events/log", "resmgr/forecast", "resmgr/status/pacemaker",
+                                 "resmgr/manifest/state", "resmgr/takeover"],
     "cli/hostd/metrics/endpoints": [*SHARED, "cli/hostd/core", "cli/hostd/metrics/render"],
     "cli/hostd/metrics": [*SHARED, "cli/hostd/core", "cli/hostd/daemon", "cli/hostd/api", "cli/hostd/metrics/endpoints"],
     "cli/hostd/metricsd": [*SHARED, "cli/hostd/core", "cli/hostd/metrics/endpoints"],
@@ -240,7 +243,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "agents/ocf/resource.d/relevo/tracker": [*AGENT, "agents/probes", "agents/tracker"],
 }
 # cli/main.cpp selects the front end.
-MAY_INCLUDE["cli"] = [*SHARED, "cli/lab",
+MAY_INCLUDE["cli"] = [*SHARED, "cli/lab", "cli/admin/alerts",
                       *(name for name in MAY_INCLUDE if name.startswith(("cli/commands/", "cli/compat/", "cli/import/")))]
 
 

@@ -113,7 +113,7 @@ const args::Table& pcs_options() {
   static const auto table = with_options(
       crm_options(),
       "--future --no-cluster-uuid --no-keys-sync --no-stop --no-watchdog-validation --overwrite --quiet --show-secrets "
-      "--yes --incident ID --max-size MB -u USER -p PASSWORD");
+      "--yes --incident ID --mail ADDRESS --max-size MB --webhook URL -u USER -p PASSWORD");
   return table;
 }
 

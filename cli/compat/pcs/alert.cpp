@@ -1,6 +1,9 @@
 // Parses the `pcs alert` commands and runs `alert test`. resmgr/edit/alerts implements the edits.
 #include <fmt/format.h>
+#include <unistd.h>
 
+#include "cli/admin/alerts/add.hpp"
+#include "cli/admin/alerts/delivery.hpp"
 #include "cli/admin/cib/run_edit.hpp"
 #include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/config_commands.hpp"
@@ -10,6 +13,8 @@
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/resource_arguments.hpp"
 #include "cli/compat/pcs/tag_alert_acl_text.hpp"
+#include "cli/support/prompt.hpp"
+#include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/io/root.hpp"
 #include "common/message/codes/edit.hpp"
@@ -86,6 +91,8 @@ Status test_alert(Arguments arguments) {
   const auto& cib = session->document();
   if (!xml::child(cib.section("alerts"), "alert", id)) return fail(ErrorKind::not_found, msg::edit::alert_missing(id));
   const auto& self = session->snapshot().local_node;
+  if (const auto receiver = alerts::find_receiver(id, cib, io::local_now()))
+    return alert_admin::send_test_message(*receiver, self, io::find_root(arguments.root));
   const auto node = cib.section("nodes").find_child(
       [&](const pugi::xml_node& one) { return xml::attribute_or(one, "uname") == self; });
   auto calls =
@@ -152,12 +159,37 @@ Status write_alert(Arguments arguments) {
   });
 }
 
+/// Runs `alert add`. No error quotes an operand, because a misplaced one can be the URL.
+Status add_builtin_alert(const Arguments& arguments) {
+  alert_admin::AddRequest request;
+  for (const auto& word : arguments.words) {
+    const auto value = word.substr(word.find('=') + 1);
+    if (word.starts_with("id="))
+      request.id = value;
+    else if (word.starts_with("from="))
+      request.sender = value;
+    else
+      return usage_error("alert add");
+  }
+  if (arguments.given.contains("--mail")) request.address = arguments.option("--mail");
+  if (arguments.given.contains("--webhook")) request.url = arguments.option("--webhook");
+  if (request.url == "-") request.url = trim(prompt_line(::isatty(STDIN_FILENO) == 1 ? "Webhook URL: " : "", true));
+  return alert_admin::add_alert(arguments, request);
+}
+
 }  // namespace
 
 CommandTable alert_table() {
   return {
       {"alert,alert config|show|", "[config]", "--output-format", show_alerts, "List the alerts and their recipients.",
        default_listing},
+      {"alert add", "(--mail ADDRESS | --webhook URL) [id=ID] [from=ADDRESS]", "--mail --webhook --force",
+       add_builtin_alert,
+       "Report each incident, each lost readiness and their ends in one message, by mail or to a webhook.\n"
+       "The URL is stored encrypted. Specify - to read it from standard input. The ID of an existing alert replaces "
+       "its "
+       "receiver, and from= sets the sender of the mails.\n"
+       "Example: relevo alert add --mail ops@example.com"},
       {"alert create", "path=PROGRAM [id=ID] [description=TEXT] [options NAME=VALUE...] [meta NAME=VALUE...]", "",
        write_alert,
        "Create an alert. The cluster runs the alert agent PROGRAM on node, resource and fencing events.\n"
@@ -175,7 +207,7 @@ CommandTable alert_table() {
        write_recipient, "Change the value, description or options of a recipient."},
       {"alert recipient delete|remove", "RECIPIENT...", "", delete_recipients, "Delete recipients."},
       {"alert test", "ALERT", "", test_alert,
-       "Run an alert agent on this node with a test event.\n"
+       "Send a test message from this node, or run an alert agent with a test event.\n"
        "The test event reports that this node is a cluster member.",
        without_preview(msg::pcs::effect_run_alert_agent)},
   };

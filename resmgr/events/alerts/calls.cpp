@@ -9,6 +9,7 @@
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/notices.hpp"
+#include "resmgr/events/alerts/builtin.hpp"
 #include "resmgr/model/comparison_attributes.hpp"
 #include "resmgr/model/pacemaker_version.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
@@ -121,7 +122,7 @@ std::vector<Call> calls_for(const Event& event, const cib::Document& cib, LocalT
   if (!alerts.child("alert")) return calls;
   CallBuilder builder(cib, now);
   for (const auto& alert : alerts.children("alert"))
-    if (selects(alert, event)) builder.add(alert, event, calls);
+    if (!is_builtin(xml::attribute_or(alert, "path")) && selects(alert, event)) builder.add(alert, event, calls);
   return calls;
 }
 

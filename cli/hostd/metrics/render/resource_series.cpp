@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/hostd/metrics/render/series.hpp"
-#include "cli/hostd/metrics/render/wanted_instances.hpp"
+#include "resmgr/forecast/wanted_instances.hpp"
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/takeover/comparison_findings.hpp"
 #include "resmgr/takeover/local_data.hpp"
@@ -23,8 +23,8 @@ struct ResourceCounts {
 };
 using ResourceTable = std::map<std::string_view, ResourceCounts>;
 
-ResourceCounts count_instances(const ClusterState& cluster, ResourceIndex primitive, const WantedInstances& wanted,
-                               std::optional<scheduler::NodeIndex> local) {
+ResourceCounts count_instances(const ClusterState& cluster, ResourceIndex primitive,
+                               const forecast::WantedInstances& wanted, std::optional<scheduler::NodeIndex> local) {
   const auto& resource = cluster.resources[primitive];
   ResourceCounts counts;
   for (const auto index : resource.instances) {
@@ -49,7 +49,7 @@ ResourceCounts count_instances(const ClusterState& cluster, ResourceIndex primit
 ResourceTable count_resources(const Scrape& scrape, const ClusterState& cluster, const status::ClusterStatus& status) {
   ResourceTable table;
   const auto local = scheduler::find_node(cluster, scrape.local_node);
-  const auto wanted = wanted_instances(cluster);
+  const auto wanted = forecast::wanted_instances(cluster);
   for (const auto index : cluster.resources.indexes()) {
     const auto& resource = cluster.resources[index];
     if (resource.kind == scheduler::ResourceKind::primitive && !resource.orphan)

@@ -8,13 +8,17 @@
 
 #include <fmt/format.h>
 
+#include "common/base/text.hpp"
 #include "common/io/installation.hpp"
 #include "common/message/codes/alerts.hpp"
+#include "common/message/codes/notifier.hpp"
+#include "resmgr/events/alerts/builtin.hpp"
 
 namespace relevo::alerts {
 namespace {
 constexpr const char* account = "hacluster";
-}
+constexpr const char* system_path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+}  // namespace
 
 EventTime event_time_now() {
   timeval now{};
@@ -24,7 +28,15 @@ EventTime event_time_now() {
   return at;
 }
 
+std::string find_sendmail() {
+  for (const auto& directory : split(system_path, ':'))
+    if (auto path = directory + "/sendmail"; ::access(path.c_str(), X_OK) == 0) return path;
+  return {};
+}
+
 UserMessage why_unusable(const std::string& program) {
+  if (program == mail_path && find_sendmail().empty()) return msg::notifier::sendmail_missing();
+  if (is_builtin(program)) return {};
   struct stat info{};
   if (!program.starts_with('/')) return msg::alerts::path_not_absolute(program);
   if (::stat(program.c_str(), &info) != 0) return msg::alerts::agent_missing(program);
@@ -45,8 +57,7 @@ Result<io::ChildSpec> make_child_spec(Call call, std::uint64_t sequence, const E
   spec.timeout = call.timeout;
   spec.environment = std::move(call.environment);
   spec.environment.emplace("LC_ALL", "C");
-  spec.environment.emplace("PATH",
-                           io::installation().links + ":/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+  spec.environment.emplace("PATH", fmt::format("{}:{}", io::installation().links, system_path));
   if (!root.prefix.empty()) spec.environment.emplace("RELEVO_ROOT", root.prefix);
   return spec;
 }

@@ -13,7 +13,10 @@ namespace relevo::alerts {
 
 /// Returns the current time. All calls for one event should use the same value.
 [[nodiscard]] EventTime event_time_now();
+/// Returns the path of sendmail, or an empty string if this host has none.
+[[nodiscard]] std::string find_sendmail();
 /// Returns why this host cannot execute the file at that path, or an empty message if it can.
+/// For the path of a built-in alert, it checks the program that the alert needs.
 [[nodiscard]] UserMessage why_unusable(const std::string& program);
 /// Returns a process that runs the agent as the user hacluster, with Relevo's tools first in PATH.
 ///

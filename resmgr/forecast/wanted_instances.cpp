@@ -2,13 +2,13 @@
 //
 // The scheduler's placement cannot serve here: it stops wanting a resource that has failed everywhere, and that is the
 // outage to report.
-#include "cli/hostd/metrics/render/wanted_instances.hpp"
+#include "resmgr/forecast/wanted_instances.hpp"
 
 #include <algorithm>
 #include <map>
 #include <set>
 
-namespace relevo::cli::hostd::metrics {
+namespace relevo::forecast {
 namespace {
 
 using scheduler::ClusterState;
@@ -167,4 +167,4 @@ scheduler::Table<ResourceIndex, WantedInstances> wanted_instances(const ClusterS
   return wanted;
 }
 
-}  // namespace relevo::cli::hostd::metrics
+}  // namespace relevo::forecast

@@ -5,7 +5,7 @@
 
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
-namespace relevo::cli::hostd::metrics {
+namespace relevo::forecast {
 
 /// What the administrator expects of one primitive.
 struct WantedInstances {
@@ -18,4 +18,4 @@ struct WantedInstances {
 [[nodiscard]] scheduler::Table<scheduler::ResourceIndex, WantedInstances> wanted_instances(
     const scheduler::ClusterState& cluster);
 
-}  // namespace relevo::cli::hostd::metrics
+}  // namespace relevo::forecast

@@ -1,0 +1,1 @@
+relevo_fuzz(notifier_state SOURCES fuzz_notifier_state.cpp DEPS relevo_resmgr_notifier)

@@ -1,0 +1,2 @@
+relevo_test(unit_notifier SOURCES test_notifier.cpp DEPS relevo_resmgr_notifier relevo_resmgr_events_alerts
+  nlohmann_json::nlohmann_json)
