@@ -75,6 +75,8 @@ std::vector<UserMessage> first_lines(std::vector<UserMessage> lines) {
 
 std::string one_line(const UserMessage& message) {
   auto text = message.text();
+  // A sentence can end with a reason that has its own period.
+  if (text.ends_with("..")) text.pop_back();
   if (text.size() > max_line_bytes) text = text.substr(0, max_line_bytes) + "...";
   std::ranges::replace_if(text, [](unsigned char c) { return c < ' '; }, ' ');
   return model::replace_invalid_bytes(text);

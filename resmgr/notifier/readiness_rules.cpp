@@ -126,8 +126,8 @@ class ReadinessRules {
     for (const auto& [id, one] : seen_.readiness) {
       const auto delay = delay_of(id, shortfall_of(one));
       if (!delay || is_reported(id, shortfall_of(one))) continue;
-      if (round_.has_lasted(pending[id] = state_.pending_losses[id], *delay))
-        longest_due_ms = std::max(longest_due_ms, to_ms(*delay));
+      pending[id] = state_.pending_losses[id];
+      if (round_.has_lasted(pending[id], *delay)) longest_due_ms = std::max(longest_due_ms, to_ms(*delay));
     }
     // One cause often affects several services, which are checked one after another. They share the message.
     OpenLoss loss{round_.next_id(), "", seen_.now_ms, {}, 0};
