@@ -43,6 +43,13 @@ void add_configuration_path(const std::string& path, Packages& out) {
     out.configuration.insert(path);
 }
 
+/// Some programs have their configuration in a second package. For example, samba-common has /etc/samba.
+NameSet with_common_packages(const NameSet& packages) {
+  auto all = packages;
+  for (const auto& name : packages) all.insert(name.substr(0, name.find(':')) + "-common");
+  return all;
+}
+
 void read_dpkg(const ServiceHost& host, const NameSet& units, const NameSet& files, Packages& out) {
   NameSet all, of_units;
   for (const auto& line : query_lines(host, {"dpkg-query", "--search"}, files))
@@ -62,14 +69,18 @@ void read_dpkg(const ServiceHost& host, const NameSet& units, const NameSet& fil
       out.versions[fields[1]] = fields[2];
       out.records.push_back("/var/lib/dpkg/info/" + fields[1] + ".list");
     }
-  for (const auto& path : query_lines(host, {"dpkg-query", "--listfiles"}, of_units)) add_configuration_path(path, out);
+  for (const auto& path : query_lines(host, {"dpkg-query", "--listfiles"}, with_common_packages(of_units)))
+    add_configuration_path(path, out);
 }
 
 /// RPM has no file for each package, but an upgrade replaces the programs themselves.
 void read_rpm(const ServiceHost& host, const NameSet& units, const NameSet& files, Packages& out) {
   for (const auto& line : query_lines(host, {"rpm", "--query", "--queryformat=%{NAME} %{EVR}\n", "--file"}, files))
     if (const auto fields = words(line); fields.size() == 2) out.versions[fields[0]] = fields[1];
-  for (const auto& path : query_lines(host, {"rpm", "--query", "--configfiles", "--file"}, units))
+  NameSet of_units;
+  for (const auto& line : query_lines(host, {"rpm", "--query", "--queryformat=%{NAME}\n", "--file"}, units))
+    if (const auto fields = words(line); fields.size() == 1) of_units.insert(fields[0]);
+  for (const auto& path : query_lines(host, {"rpm", "--query", "--configfiles"}, with_common_packages(of_units)))
     add_configuration_path(path, out);
 }
 
