@@ -59,7 +59,8 @@ REGULAR_STEPS = [
 
     Step("forecast.labs", f"{SYSTEM}/forecast/compare.py --pairs 25 --seed 1", QUIET_LAB),
     Step("forecast.services", f"{SYSTEM}/forecast/real_services.py", BUSY_LAB),
-    *(Step(f"trial.{kind}_defects", f"{SYSTEM}/trial/defects.py {kind}", BUSY_LAB) for kind in ("field", "independent")),
+    Step("trial.independent_defects", f"{SYSTEM}/trial/defects.py independent", BUSY_LAB),
+    Step("trial.unattended", f"{SYSTEM}/trial/unattended.py", BUSY_LAB),
 
     Step("fencing.short_disturbances", f"{SYSTEM}/fencing/short_disturbances.py", QUIET_LAB),
     Step("fencing.pending_fences", f"{SYSTEM}/fencing/pending_fences.py --only target_returns quorum_lost", QUIET_LAB),

@@ -1,4 +1,4 @@
-# `make soak` also runs defects.py.
+# `make soak` also runs `defects.py independent` and unattended.py.
 foreach(scenario evidence limits findings renewal)
   add_test(NAME system.trial.${scenario} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/trial.py ${scenario})
   set_tests_properties(system.trial.${scenario} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS system
