@@ -16,6 +16,7 @@
 #include "cli/plans/service/configuration.hpp"
 #include "cli/plans/service/creation.hpp"
 #include "cli/plans/service/preconditions.hpp"
+#include "cli/plans/service/start_problems.hpp"
 #include "cli/support/process.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
@@ -26,6 +27,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/doctor/areas.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
+#include "resmgr/unit_guard/host/systemctl.hpp"
 
 namespace relevo::cli::service_command {
 namespace {
@@ -39,6 +41,7 @@ struct LocalPart {
   std::vector<ResourceCheck> checks{};
   std::set<std::string> virtual_addresses{};
   std::vector<relevo::doctor::StorageResource> storage{};
+  service::Names neighbors{};  ///< see service::units_on_same_node()
   doctor::ServiceData data{};  ///< only if the members of the units are known
 
   [[nodiscard]] bool includes(const std::string& id) const {
@@ -81,6 +84,7 @@ Result<LocalPart> plan_local_part(const io::Root& root, const service::NodeReque
   const auto is_unrelated = [&](const auto& resource) { return !service::is_listed(found->parts(), resource.id); };
   std::erase_if(part.checks, is_unrelated);
   std::erase_if(part.storage, is_unrelated);
+  part.neighbors = service::units_on_same_node(planned->document, *found, now);
   if (!sets.empty()) part.data = doctor::find_service_data(cluster, *node, order.service);
   return part;
 }
@@ -143,6 +147,18 @@ Status add_unit_set(const service::ServiceUnit& unit, service::NodeReport& repor
   return {};
 }
 
+/// Only a unit that joins the service is refused, so that an update can still repair an existing one.
+Status add_start_problems(const LocalPart& part, service::NodeReport& report) {
+  const auto show = [](const std::string& name) { return unit_guard::systemctl({"show"}, {name}); };
+  for (const auto& unit : part.service.units) {
+    if (!part.includes(unit.id) || service::is_listed(part.previous.definition.units, unit.name)) continue;
+    const auto problem = service::start_problem(show, unit.name, part.neighbors);
+    if (!problem) return pass(problem.error());
+    if (!problem->empty()) report.problems.push_back(*problem);
+  }
+  return {};
+}
+
 std::optional<takeover::Listeners> listeners_of(const LocalPart& part) {
   if (!part.includes(part.service.unit_id)) return std::nullopt;
   return doctor::find_listeners(part.checks, part.virtual_addresses, doctor::Clock::now() + 10s);
@@ -162,6 +178,7 @@ Result<service::NodeReport> check_node(const io::Root& root, const service::Node
   // The checks must also cover the members that were just found.
   part = plan_local_part(root, order, report.unit_sets);
   if (!part) return pass(part.error());
+  if (const auto added = add_start_problems(*part, report); !added) return pass(added.error());
   report.data_paths = part->data.paths;
   report.data_units = part->data.units;
   report.allows_nonlocal_bind = std::ranges::all_of(service::nonlocal_bind_settings(wanted), is_sysctl_set);

@@ -101,10 +101,19 @@ cib::Document trial_configuration(const procedure::Observation& state, const Ser
   return copy;
 }
 
+/// critical=false on a member protects only the members before it. An address outside the group, with the other
+/// services on it, would still follow the group or the new clone to another node.
+void protect_addresses(const cib::Document& trial, const Service& current, const Service& wanted) {
+  const auto is_outside = [&](const std::string& id) { return top_level_id(trial, id) != wanted.group_id; };
+  if (!wanted.group_id.empty() && std::ranges::any_of(wanted.address_ids, is_outside))
+    set_temporarily(resource_element(trial, wanted.group_id), "critical", "false");
+  if (current.units.empty()) set_clone_colocations(trial, wanted, "0");
+}
+
 }  // namespace
 
 std::vector<Phase> plan_phases(const procedure::Observation& state, const Service& current, const cib::Document& target,
-                               const Service& wanted, const std::string& start_node) {
+                               const Service& wanted, const StartPlace& place) {
   std::vector<Phase> phases;
   auto previous = state.document().clone();
   const auto add = [&](Phase::Kind kind, cib::Document next, const Names& resources) {
@@ -117,9 +126,11 @@ std::vector<Phase> plan_phases(const procedure::Observation& state, const Servic
   auto watched = starting;
   if (current.definition.everywhere != wanted.definition.everywhere)
     for (const auto& unit : wanted.units) watched.push_back(unit.id);
-  if (!start_node.empty() || (!starting.empty() && !status_of(state, current).node.empty())) {
+  if (!place.node.empty() ||
+      (!starting.empty() && (place.keeps_addresses || !status_of(state, current).node.empty()))) {
     auto trial = trial_configuration(state, current, target, wanted, starting);
-    prefer_start_node(trial, wanted, start_node);
+    prefer_start_node(trial, wanted, place.node);
+    if (place.keeps_addresses) protect_addresses(trial, current, wanted);
     add(Phase::Kind::trial, std::move(trial), watched);
   }
   auto last = target.clone();

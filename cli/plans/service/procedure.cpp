@@ -332,8 +332,10 @@ class Update final : public procedure::StepMachine {
       return restore_units(state, msg::service_update::changed_by_other());
     if (target->change.operations.empty()) return settle(state);
     stage_ = Stage::changing;
-    rollout_.emplace(state, target->current, target->document, wanted_, Rollout::Purpose::change,
-                     target->current.units.empty() ? start_node_ : "");
+    StartPlace place{target->current.units.empty() ? start_node_ : ""};
+    const auto holder = status_of(state, wanted_).node;
+    place.keeps_addresses = place.node.empty() && !holder.empty() && holder == prediction_.address_node;
+    rollout_.emplace(state, target->current, target->document, wanted_, Rollout::Purpose::change, place);
     return continue_change(state, {});
   }
 

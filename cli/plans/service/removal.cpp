@@ -109,6 +109,7 @@ void remove_part(edit::Draft& draft, const cib::Document& original, const Servic
 void release_collection(edit::Draft& draft, const Service& service, const std::string& id, edit::EditResult& result) {
   const auto collection = resource_element(draft.document(), id);
   if (!collection) return;
+  edit::vip::remove_by_id(collection, id + temporary_set_suffix);
   Names members;
   for (const auto& member : edit::primitives_in(collection)) members.push_back(id_of(member));
   if (members.empty()) return delete_collection(draft, service, collection, result);

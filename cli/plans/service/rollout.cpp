@@ -63,11 +63,11 @@ std::chrono::seconds transition_limit_of(const Service& service) {
 }
 
 Rollout::Rollout(const procedure::Observation& state, const Service& current, const cib::Document& target,
-                 const Service& wanted, Purpose purpose, const std::string& start_node)
+                 const Service& wanted, Purpose purpose, const StartPlace& place)
     : current_(current),
       wanted_(wanted),
       purpose_(purpose),
-      phases_(plan_phases(state, current, target, wanted, start_node)),
+      phases_(plan_phases(state, current, target, wanted, place)),
       stopped_before_(status_of(state, current).stopped_resource),
       last_text_(text_of_service(state.document())) {}
 

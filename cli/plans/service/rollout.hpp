@@ -30,9 +30,8 @@ class Rollout {
   /// A revert continues after a failed start, because it must reach the previous configuration.
   enum class Purpose : std::uint8_t { change, revert };
 
-  /// `start_node` is the node on which a new service must start, or empty.
   Rollout(const procedure::Observation& state, const Service& current, const cib::Document& target,
-          const Service& wanted, Purpose purpose, const std::string& start_node = {});
+          const Service& wanted, Purpose purpose, const StartPlace& place = {});
 
   /// Returns the next step. Appends the inverse patch of each commit to `inverses`.
   [[nodiscard]] Step next(const procedure::Observation& state, const Outcome& outcome, Names& inverses);

@@ -69,6 +69,7 @@ class ServiceWriter {
 
   void write() {
     for (const auto& id : current_.parts()) edit::vip::remove_by_id(element(id), id + temporary_set_suffix);
+    edit::vip::remove_by_id(element(current_.group_id), current_.group_id + temporary_set_suffix);
     is_disabled_ = !current_.units.empty() && evaluated(element(current_.unit_id)).is_disabled();
     if (current_.is_changing && !is_disabled_) set_clone_colocations(draft_.document(), current_, "INFINITY");
     write_group();

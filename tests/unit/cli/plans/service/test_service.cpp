@@ -10,6 +10,7 @@
 #include "cli/plans/service/rollout.hpp"
 #include "cli/plans/service/status.hpp"
 #include "cli/plans/service/summary.hpp"
+#include "common/base/text.hpp"
 #include "common/message/codes/local_data.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_placement.hpp"
@@ -341,6 +342,27 @@ TEST_CASE("Neither an update of a service nor its revert stops a unit that remai
   }
   CHECK((cluster.text() != before && !cluster.app().is_changing));
   CHECK(status_of({cluster.document, test_time}, cluster.app()).state == "running");
+}
+
+TEST_CASE("A new service that cannot start on the active node moves neither the address nor another service") {
+  SimulatedCluster cluster;
+  const bool everywhere = GENERATE(false, true), shares_address = GENERATE(false, true);
+  cluster.settle();
+  if (shares_address) cluster.change({.unit = "other", .vip = "192.0.2.20"});
+  const auto before = cluster.text();
+  cluster.on_wait = [&](int commits) {
+    if (commits != 1) return Outcome();
+    const auto constraints = cluster.document.section("constraints");
+    auto ban = edit::vip::element(constraints, "rsc_location", "failed-start");
+    for (const auto& [name, value] : edit::Pairs{{"rsc", "app"}, {"node", "n1"}, {"score", "-INFINITY"}})
+      xml::set_attribute(ban, name, value);
+    cluster.settle();
+    edit::vip::remove_by_id(cluster.document.section("constraints"), "failed-start");
+    return Outcome::of(fail(verbatim("the start has failed")));
+  };
+  CHECK(cluster.run({.unit = "app", .vip = "192.0.2.20", .everywhere = everywhere}).kind == Step::Kind::failed);
+  CHECK_THAT(join(cluster.stops, " "), !Catch::Contains("vip@") && !Catch::Contains("other@"));
+  CHECK(cluster.text() == before);
 }
 
 TEST_CASE("A change of a service keeps what the request does not name") {
