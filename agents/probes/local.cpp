@@ -7,6 +7,8 @@
 
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/failing_check.hpp"
+#include "common/message/codes/health_check.hpp"
 #include "resmgr/model/trial_start.hpp"
 
 namespace relevo::agents {
@@ -68,6 +70,15 @@ bool run_local_check(const BuiltinCheck& builtin, std::string* cached_process) {
   std::string unused_cache;
   const auto count = count_processes(builtin, cached_process != nullptr ? *cached_process : unused_cache);
   return count >= builtin.min_count && count <= builtin.max_count;
+}
+
+UserMessage command_failure(const io::ChildResult& result) {
+  constexpr int program_not_found = 127, signal_base = 128;
+  if (!result.started) return result.error;
+  if (result.timed_out) return msg::health_check::command_timed_out();
+  const int status = result.signal != 0 ? signal_base + result.signal : result.exit_code;
+  if (status == program_not_found) return msg::failing_check::program_missing();
+  return status == 0 ? UserMessage() : msg::health_check::command_failed(status);
 }
 
 std::string script_user(const std::string& configured_user) {

@@ -10,12 +10,15 @@
 namespace relevo::agents {
 
 /// With this argument, ocf:relevo:healthcheck makes one attempt, and exits 0 if that passes. The check is in the next
-/// argument, or else in the parameters of the agent.
+/// argument, or else in the parameters of the agent. After a failure, it prints the reason.
 inline constexpr const char* check_once_argument = "check-once";
 
 /// Runs a carrier, file or process check, and returns whether it passes.
 /// `cached_process` caches a matching process between calls. While that process exists, /proc need not be searched.
 [[nodiscard]] bool run_local_check(const tracker::BuiltinCheck& builtin, std::string* cached_process = nullptr);
+
+/// Returns why the command of a check has failed, or an empty message if it has passed.
+[[nodiscard]] UserMessage command_failure(const io::ChildResult& result);
 
 /// Returns the arguments of a process, which is given as `/proc/PID`.
 [[nodiscard]] std::vector<std::string> command_line(const std::string& process);

@@ -6,6 +6,9 @@
 #include <array>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/failing_check.hpp"
+#include "common/message/codes/health_check.hpp"
+#include "common/message/codes/service.hpp"
 
 namespace relevo::agents::tracker {
 namespace {
@@ -223,6 +226,28 @@ std::optional<BuiltinCheck> parse_builtin_check(const std::string& script) {
                                                                    : parse_local_check(*args);
   if (out && timeout > Duration{} && (out->timeout == Duration{} || timeout < out->timeout)) out->timeout = timeout;
   return out;
+}
+
+UserMessage builtin_failure(const BuiltinCheck& builtin, const std::string& cause) {
+  const auto& name = builtin.name;
+  switch (builtin.kind) {
+    case BuiltinCheck::Kind::carrier:
+      return msg::failing_check::no_carrier(name);
+    case BuiltinCheck::Kind::file:
+      return builtin.is_negated ? msg::failing_check::file_exists(name) : msg::health_check::file_missing(name);
+    case BuiltinCheck::Kind::unit:
+      return msg::failing_check::unit_inactive(name);
+    case BuiltinCheck::Kind::connection: {
+      const auto target = fmt::format("port {} of {}", builtin.port, name);
+      return cause.empty() ? msg::failing_check::no_connection(target) : msg::service::connect_failed(target, cause);
+    }
+    case BuiltinCheck::Kind::process:
+      break;
+  }
+  // The arguments of a process can contain a secret.
+  const auto program = name.substr(0, name.find(' '));
+  return builtin.min_count == 1 && builtin.max_count == UINT64_MAX ? msg::health_check::process_missing(program)
+                                                                   : msg::failing_check::process_count(program);
 }
 
 std::int64_t tracked_number(std::string_view text) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "common/base/time.hpp"
+#include "common/message/message.hpp"
 
 namespace relevo::agents::tracker {
 
@@ -46,6 +47,9 @@ struct BuiltinCheck {
 [[nodiscard]] inline bool is_asynchronous(const BuiltinCheck& builtin) {
   return builtin.kind == BuiltinCheck::Kind::connection || builtin.kind == BuiltinCheck::Kind::unit;
 }
+
+/// Returns what a failure of the check means. `cause` is the system's error for a connection, if it is known.
+[[nodiscard]] UserMessage builtin_failure(const BuiltinCheck& builtin, const std::string& cause = {});
 
 /// Returns the number at the start of a tracked file, or 0 if there is none. Text after the number is ignored.
 [[nodiscard]] std::int64_t tracked_number(std::string_view text);

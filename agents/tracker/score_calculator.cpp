@@ -88,6 +88,7 @@ void ScoreCalculator::on_check_result(const std::string& check, bool passed, std
   if (found == check_states_.end()) return;
   auto& state = found->second;
   state.is_running = false;
+  state.has_run = true;
   state.number = number;
   state.is_watched = is_watched;
   state.counts_failures = state.counts_failures || passed || !rules_.checks.at(check).ignores_initial_failures;
@@ -171,6 +172,15 @@ vip_score::AllReasons ScoreCalculator::reasons(std::int64_t now) {
     if (!reasons.effects.empty()) out.emplace(instance.name, std::move(reasons));
   }
   return out;
+}
+
+std::optional<std::set<std::string>> ScoreCalculator::failing_checks() const {
+  std::set<std::string> failing;
+  for (const auto& [name, state] : check_states_) {
+    if (!state.has_run) return std::nullopt;
+    if (!state.is_passing || !state.counts_failures) failing.insert(name);
+  }
+  return failing;
 }
 
 /// A check that is watched, or polled at least every `fast_interval`, shows a change on all nodes almost at once.

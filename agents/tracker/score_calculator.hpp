@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 
 #include "agents/tracker/rules.hpp"
 #include "resmgr/model/vip_score.hpp"
@@ -56,6 +57,9 @@ class ScoreCalculator {
   /// Returns the checks that fail or change the priority, for display. Instances without such checks are omitted.
   /// `now` is in seconds since 1970.
   [[nodiscard]] vip_score::AllReasons reasons(std::int64_t now);
+  /// Returns the checks that fail, including those whose failures are ignored because they have never passed.
+  /// Returns nothing until each check has run.
+  [[nodiscard]] std::optional<std::set<std::string>> failing_checks() const;
   [[nodiscard]] const std::vector<Instance>& instances() const { return rules_.instances; }
   [[nodiscard]] const std::map<std::string, Check>& checks() const { return rules_.checks; }
 
@@ -67,6 +71,7 @@ class ScoreCalculator {
   /// yet.
   struct CheckState {
     bool has_result = false, is_passing = false, is_running = false, counts_failures = false, is_watched = false;
+    bool has_run = false;                    ///< unlike `has_result`, it is not set by `init-fail`
     std::uint32_t contrary_results = 0;      ///< consecutive results that contradict `is_passing`
     std::int64_t number = 0;                 ///< the content of a tracked file
     bool passed = false;                     ///< `is_passing` at the last call of reasons()

@@ -159,6 +159,16 @@ groups:
           summary: "Resource {{ $labels.resource }} has failed more than 3 times in 30 minutes."
           description: "Run 'relevo history'."
 
+      - alert: RelevoHealthCheckFailing
+        expr: |
+          max by (cluster, exported_cluster, resource) (relevo_resource_check_failing) == 1
+          unless on (cluster, exported_cluster, resource) relevo_resource_maintenance == 1
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "A health check of resource {{ $labels.resource }} fails on every node."
+          description: "Run 'relevo status' to see the check and its last answer."
+
       - alert: RelevoSbdDiskLost
         expr: |
           max by (cluster, exported_cluster, node) (relevo_sbd_disks_lost) > 0

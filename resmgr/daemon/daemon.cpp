@@ -266,6 +266,7 @@ void Daemon::perform(controller::Output& output) {
   rollback_.observe(output);
   temporary_settings_.observe(output);
   stall_cleanup_.observe(output);
+  check_logger_.observe();
   for (auto& reply : output.replies) clients_.answer(std::move(reply));
   clients_.push(output.pushes);
   if (output.unmanaged && runner_) runner_->set_unmanaged(*output.unmanaged);

@@ -20,6 +20,7 @@
 #include "resmgr/daemon/agent_records.hpp"
 #include "resmgr/daemon/agent_runner.hpp"
 #include "resmgr/daemon/alert_runner.hpp"
+#include "resmgr/daemon/check_logger.hpp"
 #include "resmgr/daemon/cib_store.hpp"
 #include "resmgr/daemon/clients.hpp"
 #include "resmgr/daemon/crash_recorder.hpp"
@@ -124,6 +125,7 @@ class Daemon {
                         [this] { on_actives_written(); }};
   std::set<std::string> awaited_records_;  ///< see controller::Output::awaited_records
   StallCleanup stall_cleanup_{loop_, [this](controller::Input input) { feed(std::move(input)); }};
+  CheckLogger check_logger_{loop_, controller_, [this](controller::Input input) { feed(std::move(input)); }};
   bool had_quorum_ = false, could_renew_leases_ = false;  ///< at the previous step
   bool is_reset_reported_ = false;                        ///< the self-reset that ended the previous boot
   RestartFiles restart_files_{root_};

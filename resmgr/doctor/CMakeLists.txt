@@ -1,3 +1,3 @@
 relevo_library(resmgr_doctor PURE DEPS relevo_common_base relevo_common_config relevo_resmgr_cib relevo_resmgr_events_log relevo_resmgr_explain
   relevo_resmgr_forecast relevo_resmgr_model relevo_resmgr_scheduler relevo_resmgr_takeover relevo_resmgr_unit_guard nlohmann_json::nlohmann_json
-  PkgConfig::SODIUM)
+  relevo_resmgr_check_results PkgConfig::SODIUM)

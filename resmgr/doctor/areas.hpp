@@ -21,6 +21,7 @@ void judge_trial_schedules(const Hosts& hosts, const scheduler::ClusterState& cl
 void judge_cluster(const Input& input, const scheduler::ClusterState& cluster, Findings& out);
 void judge_data(const Hosts& hosts, const scheduler::ClusterState& cluster, Findings& out);
 void judge_comparison(const Hosts& hosts, const scheduler::ClusterState& cluster, Findings& out);
+void judge_health_checks(const scheduler::ClusterState& cluster, Findings& out);
 void judge_storage(const Hosts& hosts, const scheduler::ClusterState& cluster, Findings& out);
 void judge_fencing(const Input& input, const scheduler::ClusterState& cluster, Findings& out);
 void judge_configuration(const Input& input, const scheduler::ClusterState& cluster, Findings& out);

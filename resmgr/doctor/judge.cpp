@@ -6,6 +6,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/comparison.hpp"
 #include "common/message/codes/doctor.hpp"
+#include "common/message/codes/failing_check.hpp"
 #include "common/message/codes/local_data.hpp"
 #include "common/message/codes/reachability.hpp"
 #include "common/message/codes/readiness.hpp"
@@ -38,6 +39,7 @@ constexpr Check all_checks[] = {
     {"cluster.nodes", msg::doctor::pass_cluster_nodes},
     {"cluster.resources", msg::doctor::pass_cluster_resources},
     {"cluster.failures", msg::doctor::pass_cluster_failures},
+    {"cluster.checks", msg::failing_check::pass},
     {"cluster.watchdog", msg::doctor::pass_cluster_watchdog},
     {"cluster.witness", msg::witness_report::pass},
     {"cluster.warnings", msg::doctor::pass_cluster_warnings},
@@ -151,6 +153,7 @@ Findings judge(const Input& input, std::string_view only) {
     judge_fencing(input, cluster, problems);
     judge_configuration(input, cluster, problems);
     judge_dlm(input, cluster, problems);
+    if (input.is_live) judge_health_checks(cluster, problems);
     if (input.is_live) judge_cluster(input, cluster, problems);
   }
   Findings findings;

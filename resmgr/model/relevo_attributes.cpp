@@ -58,6 +58,7 @@ const AttributeRow* find_attribute_row(AttributeKind kind, std::string_view name
       {node, "relevo-unit-states", own_object},
       {node, "relevo-update", own_object},
       {node, "vip-*", own_object},
+      {node, "#failing-*", own_object},
       {node, "#health*", own_object},
       // The cluster or a command of root takes these as evidence, before it fences, starts or stops something.
       {node, "relevo-assignment-*", other_resources},

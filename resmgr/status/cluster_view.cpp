@@ -19,6 +19,7 @@
 #include "common/message/codes/witness.hpp"
 #include "common/message/codes/witness_report.hpp"
 #include "common/xml/tree.hpp"
+#include "resmgr/check_results/results.hpp"
 #include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/cib/properties.hpp"
@@ -270,6 +271,8 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
     cluster.warnings.push_back(
         msg::status::probe_refused(probe.resource, probe.node, model::without_embedded_secrets(probe.reason)));
   for (auto& notice : cib::notices(document)) cluster.warnings.push_back(std::move(notice));
+  const auto checks = check_results::read_results(facts);
+  for (const auto& group : check_results::failing_everywhere(checks)) cluster.warnings.push_back(group.warning());
   put_witness_hazard(cluster, document);
   if (const auto rollback = manifest::pending_rollback(document))
     cluster.warnings.push_back(msg::rollback::pending(format_timestamp(rollback->deadline.seconds)));

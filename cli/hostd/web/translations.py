@@ -41,6 +41,7 @@ SELECTION = {
                   score_* is_* node_unusable step_* with_suggestion *_not_found resource_empty resource_*assigned
                   by_* resource_unmanaged resource_blocked node_unreachable resource_disabled resource_orphaned
                   surplus_instance no_quorum stopped_after_failure no_eligible_node no_capacity *_stopped undecided""",
+    "failing_check": "everywhere",
     "fencing": "*",
     "forecast": "* !event_*",
     "general": "*",

@@ -1,6 +1,8 @@
-// Reads any bytes as the published takeover results of a node. What was read must survive a round trip.
+// Reads any bytes as the published takeover results and check answers of a node.
+// What was read must survive a round trip.
 #include <cstdlib>
 
+#include "resmgr/model/check_answers.hpp"
 #include "resmgr/takeover/comparison.hpp"
 #include "resmgr/takeover/record.hpp"
 
@@ -16,5 +18,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (decode_observations(encode_observations(observations, SIZE_MAX)) != observations) std::abort();
   const auto comparison = decode_comparison({reinterpret_cast<const char*>(data), size});
   if (decode_comparison(encode_comparison(comparison, SIZE_MAX)) != comparison) std::abort();
+  const auto answers = relevo::model::read_check_answers({reinterpret_cast<const char*>(data), size});
+  if (relevo::model::read_check_answers(relevo::model::check_answers_text(answers)).size() != answers.size())
+    std::abort();
   return 0;
 }

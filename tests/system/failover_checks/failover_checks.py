@@ -5,6 +5,7 @@ usage: failover_checks.py kinds|firewalls|package_upgrade|secrets|address_of_ser
 import json
 import re
 import sys
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -94,6 +95,11 @@ def package_upgrade(lab: Lab) -> None:
                f"a package upgrade causes no failure after 'service {change}'")
 
 
+def reports_failing_check(lab: Lab, command: str) -> bool:
+    said = shell(lab, "nodo2", command, check=False)
+    return "sesame" not in said and re.search(r"'http :81/.* fails on every node.*Connection refused", said) is not None
+
+
 def secrets(lab: Lab) -> None:
     checks = "'http :81/?key=sesame1' 'command false -psesame2'"
     shell(lab, "nodo1", f"relevo metrics enable; relevo vip check {VIP} 'file /absent'; relevo vip check {VIP} {checks}")
@@ -102,6 +108,11 @@ def secrets(lab: Lab) -> None:
         return shell(lab, "client", "curl -sf -m 5 http://172.31.0.11:9664/metrics", check=False)
 
     wait_until("the metrics show the failed checks", lambda: "command:-10" in metrics(), 60)
+    wait_until("a metric has the last answer", lambda: "exited with status 1" in metrics() and "Connection refused" in metrics(), 60)
+    expect(re.search(rf'relevo_resource_check_failing\{{.*{VIP}"\}} 1', metrics()) is not None, "a metric shows that the checks fail everywhere")
+    for command in ("relevo status", "script -qc 'relevo status' /dev/null </dev/null", "relevo doctor --only cluster.checks",
+                    "journalctl -u relevo-resmgrd"):
+        wait_until(f"'{command}' names the check and its answer", partial(reports_failing_check, lab, command), 60)
     expect("sesame" not in metrics(), "the metrics have no secret of a check")
     expect("relevo_check-http" in shell(lab, "nodo1", "cibadmin -Q -o resources"), "the checks are stored in the typed form")
     # These are the parameters that release 0.4.0 has stored for such a check.

@@ -30,6 +30,7 @@ CASES: list[tuple[str, int, Series]] = [
     ("LinkDown", 60, {"relevo_link_up": OFF}),
     ("ResourceFailed", 60, {"relevo_resource_failed": ON}),
     ("ResourceCrashLoop", 0, {"relevo_resource_failures_total": (0, 4, 7), "relevo_resource_failures_total@b": (0, 4, 7)}),
+    ("HealthCheckFailing", 30, {"relevo_resource_check_failing": ON}),
     ("WitnessProblem", 60, {"relevo_witness_problem": ON}),
     ("WitnessSuspended", 0, {"relevo_witness_suspended": ON, "relevo_witness_problem": ON}),
     ("SbdDiskLost", 30, {"relevo_sbd_disks_lost": ON}),
@@ -80,6 +81,7 @@ SILENT: list[tuple[str, int, Series]] = [
     ("node-maintenance", 600, {"relevo_node_maintenance": ON, "relevo_resource_takeover_ready": OFF}),
     ("maintenance-mode", 600, {**MAINTENANCE, "relevo_resource_takeover_ready": OFF, "relevo_resource_failed": ON, "relevo_resource_blocked": ON,
                                "relevo_resource_failures_total": (0, 9, 9), "relevo_operation_timeout_ratio": (0, 1, 0),
+                               "relevo_resource_check_failing": ON,
                                'relevo_failovers_total cause="node_lost"': (0, 9, 9)}),
     ("same-resource-in-two-clusters", 15, {f'relevo_resource_{name}@{host} exported_cluster="{host}"': ALWAYS
                                            for name in ("active_here", "max_active") for host in "ab"}),

@@ -1,3 +1,3 @@
 relevo_library(cli_hostd_metrics_render PURE DEPS relevo_common_base relevo_common_xml relevo_resmgr_cib
   relevo_resmgr_events_log relevo_resmgr_forecast relevo_resmgr_manifest_state relevo_resmgr_model relevo_resmgr_scheduler
-  relevo_resmgr_status_pacemaker relevo_resmgr_takeover nlohmann_json::nlohmann_json)
+  relevo_resmgr_check_results relevo_resmgr_status_pacemaker relevo_resmgr_takeover nlohmann_json::nlohmann_json)

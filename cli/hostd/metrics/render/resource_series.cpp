@@ -148,6 +148,7 @@ void write_resource_series(Writer& out, const Scrape& scrape, const ClusterState
     out.add({{"resource", id}}, found == scrape.events.failures.end() ? 0 : found->second);
   }
   write_certificate_series(out, scrape, cluster, resources);
+  write_check_series(out, scrape, cluster);
   write_failover_series(out, scrape.events, resources);
   write_operation_series(out, scrape.statistics, resources);
 }

@@ -28,6 +28,8 @@ inline std::string label_in(const nlohmann::json& object, const char* name) {
 /// Writes `relevo_resource_*` and the series about the failovers and operations of resources.
 void write_resource_series(Writer& out, const Scrape& scrape, const scheduler::ClusterState& cluster,
                            const status::ClusterStatus& status);
+/// Writes `relevo_resource_check_*`.
+void write_check_series(Writer& out, const Scrape& scrape, const scheduler::ClusterState& cluster);
 /// Writes the `ha_cluster_*` series about the cluster.
 void write_exporter_series(Writer& out, const Scrape& scrape, const scheduler::ClusterState& cluster,
                            const status::ClusterStatus& status);

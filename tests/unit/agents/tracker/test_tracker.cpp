@@ -415,6 +415,20 @@ TEST_CASE("tracker: init-fail applies when the cluster starts, but not when the 
   CHECK(said(changed) == 100'000);
 }
 
+TEST_CASE("tracker: a check that has never passed counts as failing, although its failures are ignored", "[tracker]") {
+  auto judge = judge_of({{"check-a", "sleeps"},
+                         {"script-a", "a"},
+                         {"check-b", "init-fail"},
+                         {"script-b", "b"},
+                         {"instance-V", "checks=a,b"}});
+  judge.on_check_result("a", false);
+  CHECK_FALSE(judge.failing_checks());
+  judge.on_check_result("b", true);
+  CHECK(judge.failing_checks() == std::set<std::string>{"a"});
+  judge.on_check_result("a", true);
+  CHECK(judge.failing_checks() == std::set<std::string>{});
+}
+
 TEST_CASE("tracker: the number in a tracked file is multiplied by the weight", "[tracker]") {
   auto judge = judge_of({{"check-f", "number"}, {"script-f", "/f"}, {"instance-V", "priority=100 checks=f:-10"}});
   const auto with = [&judge](std::int64_t number) {

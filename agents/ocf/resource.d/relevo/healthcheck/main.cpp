@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <cstdio>
 #include <cstdlib>
 #include <cstring>
 #include <ctime>
@@ -53,15 +54,11 @@ Result<health::Check> check_of(const Call& call) {
 Duration attempt_timeout(const health::Check& check) { return check.kind == Kind::command ? 5s : 3s; }
 
 Status probe_command(const health::Check& check) {
-  constexpr int signal_base = 128;
   auto spec = shell_process_for(check.argument, "root");
   spec.timeout = attempt_timeout(check);
   spec.grace = 200ms;
-  const auto result = io::run_and_wait(spec);
-  if (!result.started) return fail(result.error);
-  if (result.timed_out) return fail(msg::health_check::command_timed_out());
-  const int status = result.signal != 0 ? signal_base + result.signal : result.exit_code;
-  return status == 0 ? Status() : fail(msg::health_check::command_failed(status));
+  const auto failure = command_failure(io::run_and_wait(spec));
+  return failure.empty() ? Status() : fail(failure);
 }
 
 Status probe_process(const health::Check& check) {
@@ -167,7 +164,9 @@ int main(int argc, char** argv) {
   if (argc >= 2 && std::string_view(argv[1]) == check_once_argument) {
     const auto check =
         argc == 3 ? health::parse_check(argv[2], health::loopback_address) : check_of(Call::from_environment(argv[1]));
-    return check.and_then(attempt) ? 0 : 1;
+    const auto result = check.and_then(attempt);
+    if (!result) std::puts(result.error().reason.text().c_str());
+    return result ? 0 : 1;
   }
   return run_agent(argc, argv, metadata(),
                    {{"start", start}, {"stop", stop}, {"monitor", monitor}, {"validate-all", validate}});

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cstring>
 #include <string>
 #include <utility>
 #include <vector>
@@ -58,6 +59,7 @@ struct AsyncCheck::Impl : std::enable_shared_from_this<AsyncCheck::Impl> {
   io::Fd socket;
   std::unique_ptr<io::Readable> ready;
   std::unique_ptr<io::Child> child;
+  int last_error = 0;           ///< the errno of the last attempt
   std::vector<Target> targets;  ///< addresses that remain to be tried, starting from the back
   std::string pending_request,
       received;  ///< the request that is not yet sent to systemd, and all bytes received from it
@@ -87,7 +89,10 @@ struct AsyncCheck::Impl : std::enable_shared_from_this<AsyncCheck::Impl> {
   }
 
   void start(const BuiltinCheck& builtin, Duration limit) {
-    timer.after(limit, [this] { finish(false); });
+    timer.after(limit, [this] {
+      last_error = ETIMEDOUT;
+      finish(false);
+    });
     if (builtin.kind == BuiltinCheck::Kind::unit) return query_systemd(builtin.name);
     const auto port = std::to_string(builtin.port);
     const int family = address_family(builtin.family);
@@ -116,7 +121,8 @@ struct AsyncCheck::Impl : std::enable_shared_from_this<AsyncCheck::Impl> {
     socket.reset(::socket(target.address.ss_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
     if (::connect(socket.get(), reinterpret_cast<const sockaddr*>(&target.address), target.size) == 0)
       return finish(true);
-    if (errno != EINPROGRESS) return connect();
+    last_error = errno;
+    if (last_error != EINPROGRESS) return connect();
     // The loop can only wait for readability, but a finished connect makes the socket writable. An epoll descriptor
     // that watches the socket becomes readable when the connection is established or refused.
     io::Fd poll(::epoll_create1(EPOLL_CLOEXEC));
@@ -128,6 +134,7 @@ struct AsyncCheck::Impl : std::enable_shared_from_this<AsyncCheck::Impl> {
       int error = 0;
       socklen_t size = sizeof error;
       (void)::getsockopt(self.socket.get(), SOL_SOCKET, SO_ERROR, &error, &size);
+      self.last_error = error;
       error == 0 ? self.finish(true) : self.connect();
     });
   }
@@ -176,6 +183,8 @@ AsyncCheck::~AsyncCheck() {
   impl_->done = nullptr;
   impl_->timer.cancel();
 }
+
+std::string AsyncCheck::cause() const { return impl_->last_error == 0 ? "" : ::strerrordesc_np(impl_->last_error); }
 
 bool run_check_blocking(const BuiltinCheck& builtin, Duration limit) {
   io::Loop loop;

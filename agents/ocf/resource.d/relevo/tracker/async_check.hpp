@@ -26,6 +26,9 @@ class AsyncCheck {
   /// Cancels the check. `done` is not called afterwards.
   ~AsyncCheck();
 
+  /// Returns the system's error for a connection that has failed, or an empty string if it is not known.
+  [[nodiscard]] std::string cause() const;
+
  private:
   struct Impl;
   std::shared_ptr<Impl> impl_;

@@ -13,6 +13,7 @@
 #include "agents/tracker/builtin_check.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
+#include "common/message/codes/failing_check.hpp"
 #include "common/net/lease.hpp"
 #include "resmgr/model/vip_score.hpp"
 
@@ -24,6 +25,8 @@ namespace {
 constexpr Duration republish_interval = std::chrono::seconds(60), retry_delay = std::chrono::seconds(1);
 constexpr Duration notify_timeout = std::chrono::minutes(10);
 constexpr Duration kill_grace_period = std::chrono::seconds(2), reasons_delay = std::chrono::seconds(1);
+/// Each update of an attribute makes the cluster plan again, so an answer that keeps changing is published rarely.
+constexpr Duration changed_answer_delay = std::chrono::seconds(15);
 constexpr Duration update_timeout = std::chrono::seconds(20);
 
 const std::map<std::string, std::string>& environment() {
@@ -144,6 +147,8 @@ void TrackerProcess::create_tracked_files(bool is_new_run) {
 
 void TrackerProcess::start() {
   delete_stale_attributes();
+  // The answers of the previous process may belong to other checks of the same names.
+  publish_answers(std::string(model::check_answers_pending));
   fifos_.open_all();
   const auto& all = calculator_.instances();
   // The cluster was restarted so quickly that the previous process did not report STOP. Report it now.
@@ -169,17 +174,20 @@ void TrackerProcess::run(const Check& check) {
     const bool is_watched = watcher_->watch_file(check.script);
     const auto text = io::read_file(check.script, 4096);
     const auto number = text ? tracked_number(*text) : 0;
-    return calculator_.on_check_result(check.name, number == 0, number, is_watched);
+    return record_result(check.name, number == 0 ? UserMessage() : msg::failing_check::file_value(check.script, number),
+                         number, is_watched);
   }
   if (const auto builtin = builtin_check_for(check.script)) {
     const bool is_watched = builtin->kind == BuiltinCheck::Kind::carrier ? watcher_->watches_carriers()
                             : builtin->kind == BuiltinCheck::Kind::file  ? watcher_->watch_file(builtin->name)
                                                                          : false;
-    if (!is_asynchronous(*builtin))
-      return calculator_.on_check_result(check.name, run_local_check(*builtin, &processes_[check.name]), 0, is_watched);
+    if (!is_asynchronous(*builtin)) {
+      const bool passed = run_local_check(*builtin, &processes_[check.name]);
+      return record_result(check.name, passed ? UserMessage() : builtin_failure(*builtin), 0, is_watched);
+    }
     async_checks_[check.name] =
-        std::make_unique<AsyncCheck>(loop_, *builtin, check.timeout, [this, name = check.name](bool passed) {
-          calculator_.on_check_result(name, passed);
+        std::make_unique<AsyncCheck>(loop_, *builtin, check.timeout, [this, name = check.name, builtin](bool passed) {
+          record_result(name, passed ? UserMessage() : builtin_failure(*builtin, async_checks_.at(name)->cause()));
           step();
         });
     return;
@@ -189,9 +197,54 @@ void TrackerProcess::run(const Check& check) {
   spec.grace = kill_grace_period;
   running_[check.name] = io::Child::run(loop_, spec, [this, name = check.name](const io::ChildResult& result) {
     destroy_later(running_[name]);
-    calculator_.on_check_result(name, result.started && !result.timed_out && result.exit_code == 0);
+    // Only ocf:relevo:healthcheck prints something. The output of a command is discarded, because it can have secrets.
+    const auto printed = calculator_.checks().at(name).agent_check.empty() ? "" : trim(result.out);
+    const auto failure = command_failure(result);
+    record_result(name, failure.empty() || printed.empty() ? failure : verbatim(printed));
     step();
   });
+}
+
+void TrackerProcess::record_result(const std::string& check, const UserMessage& failure, std::int64_t number,
+                                   bool is_watched) {
+  if (!failure.empty()) last_failures_[check] = failure.text();
+  calculator_.on_check_result(check, failure.empty(), number, is_watched);
+}
+
+std::optional<model::CheckAnswers> TrackerProcess::current_answers() const {
+  const auto failing = calculator_.failing_checks();
+  if (!failing) return std::nullopt;
+  model::CheckAnswers answers;
+  std::size_t position = 0;
+  for (const auto& [name, check] : calculator_.checks()) {
+    // With `init-fail`, a check counts as failed before it has ever failed.
+    if (failing->contains(name) && last_failures_.contains(name))
+      answers[check.has_secret_name ? model::check_number_key(position) : name] = last_failures_.at(name);
+    ++position;
+  }
+  return answers;
+}
+
+/// Like the reasons, the answers are published after a delay, so that their update does not delay a failover.
+void TrackerProcess::schedule_answers() {
+  const auto answers = current_answers();
+  if (!answers || answers == published_answers_) return;
+  const bool has_same_checks =
+      published_answers_ && std::ranges::equal(*answers, *published_answers_,
+                                               [](const auto& a, const auto& b) { return a.first == b.first; });
+  const auto due = loop_.now() + (has_same_checks ? changed_answer_delay : reasons_delay);
+  if (answers_due_ && *answers_due_ <= due) return;
+  answers_due_ = due;
+  answers_timer_.at(due, [this] {
+    answers_due_.reset();
+    const auto latest = current_answers();
+    if (latest && std::exchange(published_answers_, latest) != latest)
+      publish_answers(model::check_answers_text(*latest));
+  });
+}
+
+void TrackerProcess::publish_answers(std::string text) {
+  update_attribute(std::string(model::check_answers_prefix) + env_.name, std::move(text));
 }
 
 /// The addresses come from the kernel, so it does not matter which program added them. An instance without addresses
@@ -241,6 +294,7 @@ void TrackerProcess::step() {
       update_attribute(vip_score::reasons_of(env_.name),
                        shown.empty() ? std::nullopt : std::optional(vip_score::to_text(shown)));
     });
+  schedule_answers();
   report_state_changes();
   // A check that finished at once may already be due again.
   if (const auto next = calculator_.next_deadline()) timer_.at(std::max(*next, loop_.now()), [this] { step(); });
@@ -264,6 +318,8 @@ void TrackerProcess::schedule_republish() {
   republish_timer_.after(republish_interval, [this] {
     calculator_.reset_published();
     published_reasons_.reset();
+    // A lost attribute already means that no check fails, so a healthy node saves that update.
+    if (published_answers_ && !published_answers_->empty()) published_answers_.reset();
     are_addresses_current_ = false;
     on_watch_event();  // inotify does not report a file system that is mounted over a watched directory
     schedule_republish();
@@ -387,6 +443,7 @@ void TrackerProcess::cancel_checks() {
   timer_.cancel();
   republish_timer_.cancel();
   reasons_timer_.cancel();
+  answers_timer_.cancel();
   addresses_timer_.cancel();
   running_.clear();
   async_checks_.clear();

@@ -16,6 +16,7 @@
 #include "agents/tracker/score_calculator.hpp"
 #include "common/io/child.hpp"
 #include "common/io/loop.hpp"
+#include "resmgr/model/check_answers.hpp"
 
 namespace relevo::agents::tracker {
 
@@ -57,6 +58,13 @@ class TrackerProcess {
   void on_watch_event();
   void schedule_republish();
   void run(const Check& check);
+  /// Takes the result of a check. `failure` is empty if it has passed. See ScoreCalculator::on_check_result().
+  void record_result(const std::string& check, const UserMessage& failure, std::int64_t number = 0,
+                     bool is_watched = false);
+  /// Returns the failing checks with their answers. Returns nothing until each check has run.
+  [[nodiscard]] std::optional<model::CheckAnswers> current_answers() const;
+  void schedule_answers();
+  void publish_answers(std::string text);
   /// Sets a node attribute of this node, or deletes it if `value` is empty.
   void update_attribute(const std::string& name, std::optional<std::string> value);
   void update_attribute(const std::string& name);
@@ -80,6 +88,11 @@ class TrackerProcess {
   std::map<std::string, std::unique_ptr<AsyncCheck>> async_checks_;  ///< connection and unit checks, by check
   std::map<std::string, std::string> processes_;                     ///< the last matching process, by check
   std::map<std::string, AttributeUpdate> updates_;                   ///< by attribute name
+
+  std::map<std::string, std::string> last_failures_;      ///< the answer of the last failed run, by check
+  std::optional<model::CheckAnswers> published_answers_;  ///< empty while the attribute says that results are pending
+  std::optional<Instant> answers_due_;                    ///< when `answers_timer_` expires
+  io::Timer answers_timer_{loop_};
 
   std::map<std::string, CreationTime> addresses_;  ///< the last result of local_addresses()
   bool are_addresses_current_ = false;

@@ -1,0 +1,2 @@
+relevo_library(resmgr_check_results PURE DEPS relevo_common_base relevo_common_health relevo_common_xml relevo_resmgr_cib
+  relevo_resmgr_model relevo_resmgr_scheduler relevo_resmgr_takeover)

@@ -1,0 +1,1 @@
+relevo_test(unit_check_results SOURCES test_results.cpp DEPS relevo_resmgr_check_results)
