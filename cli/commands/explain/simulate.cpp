@@ -1,9 +1,5 @@
 // `relevo simulate`: applies simulated events to a copy of the CIB, and prints the resulting placement and actions.
-#include <sys/ioctl.h>
-#include <unistd.h>
-
 #include <algorithm>
-#include <cstdlib>
 #include <iterator>
 #include <utility>
 
@@ -15,6 +11,7 @@
 #include "cli/commands/explain/input.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/output.hpp"
+#include "cli/support/terminal_size.hpp"
 #include "common/base/text.hpp"
 #include "resmgr/edit/resource_address.hpp"
 #include "resmgr/forecast/forecast.hpp"
@@ -46,14 +43,6 @@ std::vector<Comparison> compare(const std::vector<Position>& before, const std::
   return all;
 }
 
-/// Returns the width from COLUMNS or of the terminal. The output for a script has no limit.
-std::size_t output_width() {
-  const char* const columns = std::getenv("COLUMNS");
-  if (const auto width = parse_uint(columns == nullptr ? "" : columns)) return *width;
-  winsize size{};
-  return ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : SIZE_MAX;
-}
-
 /// Returns the contents of table() as a list, for a terminal in which the rows of the table would wrap.
 std::string narrow_list(const std::vector<Comparison>& rows) {
   std::string text;
@@ -71,7 +60,7 @@ std::string table(const std::vector<Comparison>& rows) {
     after = std::max(after, row.after.size());
   }
   constexpr std::size_t gaps = 6;
-  if (name + before + after + gaps > output_width()) return narrow_list(rows);
+  if (name + before + after + gaps > terminal_columns().value_or(SIZE_MAX)) return narrow_list(rows);
   auto text = fmt::format("  {:<{}}  {:<{}}  after\n", "resource", name, "before", before);
   for (const auto& row : rows)
     fmt::format_to(std::back_inserter(text), "{} {:<{}}  {:<{}}  {}\n", row.changes() ? '*' : ' ', row.resource, name,

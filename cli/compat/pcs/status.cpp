@@ -20,6 +20,7 @@
 #include "cli/supervisor/membership_query.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "cli/support/output.hpp"
+#include "cli/support/terminal_size.hpp"
 #include "common/base/text.hpp"
 #include "common/config/edit/link_list.hpp"
 #include "common/config/edit/section_options.hpp"
@@ -35,6 +36,7 @@
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/status/cluster_view.hpp"
+#include "resmgr/status/fences.hpp"
 #include "resmgr/status/json.hpp"
 #include "resmgr/status/membership_settings.hpp"
 #include "resmgr/status/takeover.hpp"
@@ -67,7 +69,7 @@ Failover read_failover(const Session& session, std::size_t work_limit) {
 
 /// For a live cluster, also sets `*failover` and `*summary` if they are given and the output needs them.
 Result<status::ClusterView> read_view(const Arguments& arguments, std::optional<Failover>* failover = nullptr,
-                                      reports::ServiceSummary* summary = nullptr) {
+                                      std::optional<reports::StatusSummary>* summary = nullptr) {
   auto session = Session::open(arguments);
   // Only root can tell a missing configuration from an unreadable one.
   if (!session && session.error().kind == ErrorKind::not_connected && !arguments.is_called_as_pcs &&
@@ -98,7 +100,8 @@ Result<std::string> cluster_name(const status::ClusterView& cluster, const Argum
   return file ? config::options_at(file->sections, "totem")["cluster_name"] : std::string{};
 }
 
-void print_warnings(const status::ClusterView& cluster, const Failover& failover) {
+/// Returns the warnings that pcs prints before the status.
+std::vector<UserMessage> leading_warnings(const status::ClusterView& cluster, const Failover& failover) {
   std::vector<UserMessage> warnings;
   if (cluster.fencing_enabled && !cluster.has_fence_device) warnings.push_back(msg::pcs::status_no_fence_devices());
   if (!cluster.fencing_enabled) warnings.push_back(msg::pcs::status_fencing_disabled());
@@ -108,10 +111,7 @@ void print_warnings(const status::ClusterView& cluster, const Failover& failover
     warnings.push_back(msg::pcs::status_move_constraints_hint());
   }
   for (auto& warning : forecast::check_warnings(failover)) warnings.push_back(std::move(warning));
-  if (warnings.empty()) return;
-  fmt::print("\nWARNINGS:\n");
-  for (const auto& warning : warnings) fmt::print("{}\n", warning);
-  fmt::print("\n");
+  return warnings;
 }
 
 /// The resource manager answers also when its membership daemon is gone or hangs, so that one is asked itself.
@@ -133,18 +133,52 @@ Status failover_status(const Arguments& arguments) {
   return {};
 }
 
-/// Prints the services, and moves the warnings up from the end of the status.
-void print_service_summary(const reports::ServiceSummary& summary, status::ClusterView& cluster) {
-  if (summary.lines.empty()) return;
-  fmt::print("{}\n", join(summary.lines, "\n"));
-  if (!cluster.quorate && !cluster.quorum_reason.empty()) fmt::print("Warning: {}\n", cluster.quorum_reason);
-  for (const auto& warning : std::exchange(cluster.warnings, {})) fmt::print("Warning: {}\n", warning);
-  fmt::print("\n");
+/// Returns everything that needs attention apart from the resources, because the details may not fit on the screen.
+std::vector<std::string> screen_warnings(const status::ClusterView& cluster, const Failover& failover,
+                                         std::string_view membership) {
+  std::vector<std::string> lines;
+  const auto add = [&](const auto& warning) { lines.push_back(fmt::format("Warning: {}", warning)); };
+  if (membership != "active") add(fmt::format("relevo-membershipd is {}", membership));
+  if (!cluster.quorate) add(cluster.quorum_reason.empty() ? "this node has no quorum" : cluster.quorum_reason.text());
+  if (cluster.maintenance_mode) add("the cluster is in maintenance mode, so it does not start, stop or recover resources");
+  if (cluster.stop_all) add("stop-all-resources is set, so the cluster keeps all resources stopped");
+  std::ranges::for_each(cluster.warnings, add);
+  for (const auto& fence : status::newest_of_each(cluster.fences))
+    if (fence.state == resmgr::FenceState::pending || fence.state == resmgr::FenceState::failed)
+      add(status::fence_sentence(fence, false));
+  for (const auto& warning : leading_warnings(cluster, failover))
+    if (warning.is(msg::pcs::status_move_constraints_hint))
+      lines.back() += ". " + warning.text();
+    else
+      add(warning);
+  return lines;
+}
+
+std::string daemon_section(std::string_view membership) {
+  return fmt::format("\nDaemon Status:\n  relevo-membershipd: {}\n  relevo-resmgrd: active\n", membership);
+}
+
+/// Prints `relevo status` on a terminal: the summary, the warnings, and then the details that fit.
+void print_screen(const Arguments& arguments, reports::StatusSummary summary, status::ClusterView cluster,
+                  const std::string& name, const status::TextOptions& options, const Failover& failover) {
+  const auto membership = state_of_membership(arguments.root);
+  if (arguments.hide_inactive) std::erase_if(summary.entries, [](const auto& one) { return !one.is_active; });
+  if (summary.entries.empty())
+    summary.entries.push_back({"Resources", "Resources", arguments.hide_inactive ? "none active" : "none configured"});
+  summary.warnings = screen_warnings(cluster, failover, membership);
+  cluster.warnings.clear();
+  const auto details = fmt::format("Cluster name: {}\n{}", name, status::render(cluster, options));
+  if (arguments.full)
+    return fmt::print("{}\n{}{}{}", reports::summary_text(summary), details,
+                      failover.empty() ? "" : "\n" + status::render_takeover(failover), daemon_section(membership));
+  const reports::ScreenSize usual;
+  fmt::print("{}", reports::screen_text(summary, details + daemon_section(membership),
+                                        {terminal_rows().value_or(usual.rows), terminal_columns().value_or(usual.columns)}));
 }
 
 Status full_status(const Arguments& arguments) {
   std::optional<Failover> failover;
-  reports::ServiceSummary summary;
+  std::optional<reports::StatusSummary> summary;
   auto cluster = read_view(arguments, &failover, &summary);
   if (!cluster) return pass(cluster.error());
   if (arguments.json) {
@@ -156,23 +190,24 @@ Status full_status(const Arguments& arguments) {
   options.failcounts = options.attributes = options.fences_succeeded = options.all_fences = arguments.full;
   const auto name = cluster_name(*cluster, arguments);
   if (!name) return pass(name.error());
-  print_service_summary(summary, *cluster);
+  if (summary) {
+    print_screen(arguments, std::move(*summary), std::move(*cluster), *name, options, failover.value_or(Failover{}));
+    return {};
+  }
   fmt::print("Cluster name: {}\n", *name);
-  print_warnings(*cluster, failover.value_or(Failover{}));
+  if (const auto warnings = leading_warnings(*cluster, failover.value_or(Failover{})); !warnings.empty())
+    fmt::print("\nWARNINGS:\n{}\n\n", join_messages(warnings, "\n"));
   fmt::print("{}", status::render(*cluster, options));
-  if (failover && !arguments.full)
-    std::erase_if(*failover, [&](const auto& one) { return summary.resources.contains(one.resource); });
   // Scripts search this output for the names of resources and nodes, so only a terminal gets the section.
   if (failover && !failover->empty() && ::isatty(STDOUT_FILENO) == 1)
     fmt::print("\n{}", status::render_takeover(*failover));
-  // On a terminal, the summary has named the paths. This line names nothing, for the same reason.
-  if (!cluster->local_data.empty() && summary.lines.empty() && !arguments.is_called_as_pcs)
+  // This line names nothing, for the same reason.
+  if (!cluster->local_data.empty() && !arguments.is_called_as_pcs)
     fmt::print("\n{}\n", msg::local_data::status_note(cluster->local_data.size()));
-  if (!cluster->comparison_notes.empty() && summary.lines.empty() && !arguments.is_called_as_pcs)
+  if (!cluster->comparison_notes.empty() && !arguments.is_called_as_pcs)
     fmt::print("\n{}\n", msg::comparison::status_note(cluster->comparison_notes.size()));
   if (arguments.file.empty())  // a file says nothing of daemons
-    fmt::print("\nDaemon Status:\n  relevo-membershipd: {}\n  relevo-resmgrd: active\n",
-               state_of_membership(arguments.root));
+    fmt::print("{}", daemon_section(state_of_membership(arguments.root)));
   return {};
 }
 

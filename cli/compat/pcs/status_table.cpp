@@ -15,6 +15,7 @@ CommandTable status_table() {
   return {
       {"status,status status|", "[status]", "--full --hide-inactive --json --corosync_conf", show,
        "Show the status of the cluster. With --json, print it as JSON.\n"
+       "On a terminal, 'relevo status' shows a summary that fits on one screen, unless --full is given.\n"
        "--full adds node attributes, fail counts and the fencing history. --hide-inactive omits stopped resources.",
        default_listing},
       {"status resources", "[RESOURCE|TAG] [node=NODE]", "--node --hide-inactive --json", show,
