@@ -1,5 +1,5 @@
 relevo_library(cli_compat_pcs SHELL DEPS relevo_cli_admin_alerts relevo_cli_admin_cib relevo_cli_admin_cluster relevo_cli_admin_node
-  relevo_resmgr_procedure
+  relevo_cli_plans_service relevo_resmgr_procedure
   relevo_cli_reports relevo_cli_admin_resource relevo_cli_session relevo_cli_supervisor relevo_cli_support
   relevo_common_args relevo_common_base relevo_common_config relevo_common_config_edit
   relevo_common_io relevo_common_xml relevo_resmgr_cib relevo_resmgr_cib_offline

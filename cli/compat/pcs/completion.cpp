@@ -10,6 +10,7 @@
 #include "cli/compat/pcs/command_table.hpp"
 #include "cli/compat/pcs/manual.hpp"
 #include "cli/compat/pcs/pcs.hpp"
+#include "cli/compat/pcs/service_completion.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/completion.hpp"
 #include "cli/support/usage_match.hpp"
@@ -28,6 +29,7 @@ namespace {
 struct CompletionLine {
   std::vector<std::string> typed;  ///< the complete words, without the program name and options
   std::string partial;             ///< the word at the cursor; may be empty
+  std::string option;              ///< the word before the cursor, if it is an option
   session::CibSource source;       ///< -f and --root select the CIB that supplies the names
 };
 
@@ -42,6 +44,7 @@ CompletionLine read_line() {
     out.partial = all.back();
     all.pop_back();
   }
+  if (!all.empty() && all.back().starts_with('-')) out.option = all.back();
   for (std::size_t i = 1; i < all.size(); ++i) {
     const bool takes_value = (all[i] == "-f" || all[i] == "--root") && i + 1 < all.size();
     if (takes_value) (all[i] == "-f" ? out.source.file : out.source.root) = all[i + 1];
@@ -134,9 +137,14 @@ int complete(const std::vector<std::string>& args, const std::vector<std::string
     // The subcommands of a relevo command, such as `cluster key`, are in the table of that command.
     if (!implements(line.typed))
       for (auto& name : command_words(line.typed).subcommands) choices.push_back(std::move(name));
-    if (choices.empty() && std::ranges::count(subcommands_of({}), line.typed.front()) == 0)
+    if (line.partial.starts_with('-')) {
+      candidates = option_candidates(line);
+    } else if (line.typed.front() == "service" && line.typed.size() > 1) {
+      if (const auto session = session::Session::open(line.source))
+        candidates = service_candidates(session->document(), {line.typed.begin() + 1, line.typed.end()}, line.option);
+    } else if (choices.empty() && std::ranges::count(subcommands_of({}), line.typed.front()) == 0) {
       choices = {"RESOURCE", "NODE"};
-    if (line.partial.starts_with('-')) candidates = option_candidates(line);
+    }
     for (const auto& choice : choices)
       for (auto& word : expand_choice(choice, line)) candidates.push_back(std::move(word));
   }

@@ -17,10 +17,12 @@
 namespace relevo::cli::pcs {
 namespace {
 
-/// The words of other cluster tools, each with the command of Relevo.
+/// The words of other cluster tools, each with the command of Relevo. A word can have several rows.
 constexpr auto command_synonyms = std::to_array<std::pair<std::string_view, std::string_view>>({
     {"address|ip", "vip"},
-    {"events|log|logs", "history"},
+    {"events", "history"},
+    {"log|logs", "service logs"},
+    {"log|logs", "history"},
     {"failover|switchover", "resource move"},
     {"init", "cluster setup"},
     {"invite", "vip invite"},
@@ -67,8 +69,10 @@ std::vector<std::string> commands_ending_with(const std::vector<std::string>& en
 
 std::vector<std::string> similar_commands(const std::vector<std::string>& typed) {
   if (typed.empty()) return {};
+  std::vector<std::string> synonyms;
   for (const auto& [guess, command] : command_synonyms)
-    if (std::ranges::equal(typed, words(guess), is_choice)) return {std::string(command)};
+    if (std::ranges::equal(typed, words(guess), is_choice)) synonyms.emplace_back(command);
+  if (!synonyms.empty()) return synonyms;
   if (auto found = commands_ending_with(typed); !found.empty()) return found;
   // Users look for many commands below `node` and `cluster`. In other groups, the same verb means something else.
   if (typed.size() == 2 && is_choice(typed.front(), "cluster|node")) return commands_ending_with({typed.back()});

@@ -308,6 +308,8 @@ def units(lab: Lab) -> None:
     for node in lab.nodes():
         for name, text in {"worker": WORKER_UNIT + "Alias=queue.service\n", "extra": WORKER_UNIT,
                            "broken": "[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/false\n",
+                           "job": "[Service]\nType=oneshot\nExecStart=/bin/true\n",
+                           "rival": "[Unit]\nConflicts=app.service\n" + WORKER_UNIT,
                            "part": "[Unit]\nPartOf=app.service\n" + WORKER_UNIT,
                            "app": "[Unit]\nRequires=worker.service\nWants=part.service\n"
                                   "[Service]\nExecStart=/usr/bin/python3 -m http.server 9200\n"}.items():
@@ -327,7 +329,16 @@ def units(lab: Lab) -> None:
     expect([active for _, active in unit_states(lab, "extra")] == [False, True], "a removed unit stops and loses its guard")
     expect_failure(lab, "relevo service update app --remove-unit worker", "would stop both")
     expect_failure(lab, "relevo service update app --unit broken --unit worker --unit app", "previous configuration")
+    for command in (f"add job --vip {VIP} --plan", "update app --add-unit job"):
+        expect_failure(lab, f"relevo service {command}", "one-shot job")
+    expect_failure(lab, f"relevo service add rival --vip {VIP}", "Conflicts=")
+    expect_failure(lab, f"relevo service add broken --vip {VIP}", "broken")
+    screen = shell(lab, "nodo1", "script -qc 'stty rows 24 cols 80; relevo status' /dev/null </dev/null").splitlines()
+    expect(screen[0].startswith("app at") and "--full" in screen[-1] and sum(1 + len(line) // 80 for line in screen) < 24,
+           f"the status fits on one screen: {screen}")
     expect(unit_property(lab, "nodo1", "app", "MainPID") == process and fail_counts(lab) == 0, "app was never interrupted")
+    for line, words in (("move", ["app"]), ("move app", ["nodo1.example.com", "nodo2.example.com"]), ("update app --remove-vip", [VIP])):
+        expect(shell(lab, "nodo1", f"COMP_LINE='relevo service {line} ' relevo complete").split() == words, f"'{line}' completes to {words}")
     shell(lab, "nodo1", "relevo node standby nodo1 --wait")
     for unit in ("worker", "app", "part"):
         expect([active for _, active in unit_states(lab, unit)] == [False, True], f"{unit} moves with the service")
