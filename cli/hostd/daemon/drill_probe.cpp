@@ -10,6 +10,7 @@
 #include <list>
 #include <system_error>
 #include <thread>
+#include <utility>
 #include <vector>
 
 #include "cli/hostd/daemon/probe_attempt.hpp"
@@ -22,6 +23,9 @@ namespace {
 constexpr std::int64_t tcp_probe_interval_ms = 10, url_probe_interval_ms = 20, unread_probe_limit_ms = 60'000;
 /// With the intervals above, at most 200 sockets are open.
 constexpr std::int64_t probe_attempt_limit_ms = 2'000;
+
+/// The interval of a URL until its first answer, and the longest interval for a slow application.
+constexpr std::int64_t first_url_interval_ms = 250, longest_url_interval_ms = 1'000;
 
 std::int64_t probe_clock_ms() { return to_ms(std::chrono::steady_clock::now().time_since_epoch()); }
 
@@ -44,8 +48,15 @@ struct DrillProbe::Run {
   std::atomic<std::int64_t> end_ms{probe_clock_ms() + unread_probe_limit_ms}, successes{0}, gap_ms{0};
   std::int64_t last_success_ms = 0;  ///< used only by the thread
 
-  void count_success() {
+  /// The time between two requests for a URL, and the time that the last answer took. Only the thread uses them.
+  std::int64_t url_interval_ms = first_url_interval_ms, last_answer_ms = probe_attempt_limit_ms;
+
+  void count_success(std::int64_t began) {
     const auto now = probe_clock_ms();
+    // Requests that arrive faster than the application answers would pile up until all of them time out.
+    // One slow answer does not count, because a longer interval makes the measurement less precise.
+    const auto answer_ms = std::min(std::exchange(last_answer_ms, now - began), now - began);
+    url_interval_ms = std::clamp(2 * answer_ms, url_probe_interval_ms, longest_url_interval_ms);
     if (successes != 0) gap_ms = std::max(gap_ms.load(), now - last_success_ms);
     last_success_ms = now;
     ++successes;
@@ -60,7 +71,7 @@ struct DrillProbe::Run {
       while (!attempts.empty() && now - attempts.front().first >= probe_attempt_limit_ms) attempts.pop_front();
       if (now >= next) {
         attempts.emplace_back(now, ProbeAttempt(target, address, tls.get()));
-        next = now + (target.http_request.empty() ? tcp_probe_interval_ms : url_probe_interval_ms);
+        next = now + (target.http_request.empty() ? tcp_probe_interval_ms : url_interval_ms);
       }
       std::vector<pollfd> sockets;
       sockets.reserve(attempts.size());
@@ -69,7 +80,11 @@ struct DrillProbe::Run {
       auto attempt = attempts.begin();
       for (const auto& socket : sockets) {
         const auto outcome = socket.revents == 0 ? ProbeAttempt::Outcome::pending : attempt->second.advance();
-        if (outcome == ProbeAttempt::Outcome::succeeded) count_success();
+        if (outcome == ProbeAttempt::Outcome::succeeded) {
+          count_success(attempt->first);
+          // The first interval must not appear as a gap of a fast application.
+          next = std::min(next, probe_clock_ms() + url_interval_ms);
+        }
         attempt = outcome == ProbeAttempt::Outcome::pending ? std::next(attempt) : attempts.erase(attempt);
       }
     }
