@@ -16,13 +16,24 @@ interface Log {
   problems: string[];
 }
 
+/** Joins the lines that a program wrote together, such as a traceback, so that they are read from top to bottom. */
+function rowsOf(entries: Log["entries"]) {
+  const rows: (Log["entries"][0] & { index: number })[] = [];
+  entries.forEach((one, index) => {
+    const last = rows[0];
+    if (last?.node === one.node && last.source === one.source && one.time_us - last.time_us < 1e5) last.message += `\n${one.message}`;
+    else rows.unshift({ ...one, index });
+  });
+  return rows;
+}
+
 const Entries = ({ path }: { path: string }) => (
   <Loaded query={useQuery<Log>(path, "")}>
     {({ entries, problems }) => (
       <Fragment>
         {problems.map((one) => <p class="note warn" role="alert"><Told text={one} isFirst /></p>)}
         <div class="panel">
-          <Table name="timeline journal" rows={entries.map((one, index) => ({ ...one, index })).reverse()} keyOf={(one) => String(one.index)} pageSize={100} empty="service.no_entries" columns={[
+          <Table name="timeline journal" rows={rowsOf(entries)} keyOf={(one) => String(one.index)} pageSize={100} empty="service.no_entries" columns={[
             ["column.time", (one) => <time>{clock(one.time_us / 1e6, true)}</time>, "time"],
             ["column.node", (one) => <NodeName of={one.node} />, "time"],
             ["service.message", (one) => <code>{`${one.source}: ${one.message}`.split("\n").map(visible).join("\n")}</code>, "wide"],
