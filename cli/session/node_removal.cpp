@@ -74,7 +74,8 @@ void warn_about_fencing(const std::string& root) {
                                   : msg::status::node_device_unusable(node.name, cause));
     }
   if (has_undecided_fence_race(*session))
-    print_warning(msg::hosts::fence_delay_missing(session->snapshot().local_node));
+    print_warning(
+        msg::hosts::fence_delay_missing(relevo::doctor::busiest_node(session->document(), io::local_now().at)));
 }
 
 }  // namespace relevo::cli::session

@@ -2,6 +2,7 @@
 #include "resmgr/doctor/fence_race.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "common/base/text.hpp"
 #include "resmgr/doctor/work.hpp"
@@ -42,6 +43,20 @@ bool can_fence_each_other(const cib::Document& document, const scheduler::Cluste
       std::ranges::any_of(cluster.resources, [](const auto& r) { return r.options.priority > 0; });
   return delays.size() == 2 && !has_priority && !delays[0].decides_race && !delays[1].decides_race &&
          delays[0].fixed == delays[1].fixed;
+}
+
+std::string busiest_node(const cib::Document& document, WallTime now) {
+  const auto cluster = scheduler::read_cluster_state(document, now);
+  std::map<std::string, std::size_t> counts;
+  for (const auto& instance : cluster.instances)
+    if (!cluster.resources[instance.resource].is_fence_device())
+      for (const auto history : instance.active)
+        ++counts[std::string(cluster.nodes[cluster.histories[history].node].name)];
+  std::string busiest;
+  for (const auto& node : document.section("nodes").children("node"))
+    if (const std::string name = node.attribute("uname").value(); busiest.empty() || counts[name] > counts[busiest])
+      busiest = name;
+  return busiest;
 }
 
 }  // namespace relevo::doctor

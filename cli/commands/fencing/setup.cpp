@@ -189,7 +189,7 @@ class Setup {
     if (plan_.preferred_node.empty() && fencing_plan::has_fence_race(situation_, plan_.arrangement) &&
         (situation_.devices.empty() ||
          relevo::doctor::can_fence_each_other(after->document, scheduler::read_cluster_state(after->document, now))))
-      plan_.preferred_node = fencing_plan::busiest_node(before_, now);
+      plan_.preferred_node = relevo::doctor::busiest_node(before_, now);
     return {};
   }
 

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cstdio>
 
 #include "cli/admin/sbd/settings.hpp"
 #include "cli/diagnosis/doctor/agents.hpp"
@@ -48,6 +49,18 @@ class Questions {
     }
     if (answer.empty() && std::ranges::count(missing_, option) == 0) missing_.push_back(option);
     return answer;
+  }
+
+  /// Repeats the question while `check` rejects the answer. An empty answer without a suggestion ends the questions.
+  template <class Check>
+  std::string ask_until_valid(const std::string& subject, const std::string& option, const std::string& suggestion,
+                              const Check& check) {
+    for (;;) {
+      auto answer = ask_for(subject, option, suggestion);
+      const Status valid = answer.empty() || std::feof(stdin) != 0 ? Status() : check(answer);
+      if (valid) return answer;
+      print_warning(valid.error().reason);
+    }
   }
 
   [[nodiscard]] Status check_complete() const {
@@ -133,10 +146,13 @@ Result<Arrangement> choose_offer(const Situation& situation, const SetupOptions&
     if (has_recommendation) return offers.front().arrangement;
     return fail(ErrorKind::invalid, text::no_recommendation());
   }
-  const auto answer = Questions().ask_for("Arrangement", "", has_recommendation ? "1" : "");
-  const auto number = parse_uint(answer).value_or(0);
-  if (number == 0 || number > offers.size()) return fail(ErrorKind::invalid, text::choice_invalid(offers.size()));
-  return offers[number - 1].arrangement;
+  const auto check = [&](const std::string& answer) -> Status {
+    const auto number = parse_uint(answer).value_or(0);
+    if (number == 0 || number > offers.size()) return fail(ErrorKind::invalid, text::choice_invalid(offers.size()));
+    return {};
+  };
+  const auto answer = Questions().ask_until_valid("Arrangement", "", has_recommendation ? "1" : "", check);
+  return check(answer).map([&] { return offers[parse_uint(answer).value_or(1) - 1].arrangement; });
 }
 
 Result<Arrangement> select_arrangement(const Situation& situation, const SetupOptions& options) {
@@ -199,8 +215,9 @@ void ask_for_access(const fencing_plan::DeviceType& type, const fencing_plan::Ho
   const auto server = fmt::format("the {} of {}", type.server, access.node);
   if (access.address.empty() && !type.is_hypervisor) access.address = host.bmc_address;
   if (access.address.empty())
-    access.address =
-        questions.ask_for("Address of " + server, "--address [NODE=]HOST", type.is_hypervisor ? previous.address : "");
+    access.address = questions.ask_until_valid(
+        "Address of " + server, "--address [NODE=]HOST", type.is_hypervisor ? previous.address : "",
+        [&](const std::string& answer) { return fencing_plan::check_address(type, answer); });
   if (access.user.empty() && !has_terminal()) access.user = type.default_user;
   if (access.user.empty())
     access.user = questions.ask_for("User on " + server, "--user NAME",
@@ -347,9 +364,13 @@ Status collect_access(const Situation& situation, const SetupOptions& options, f
   if (!valid) return valid;
   const bool is_first_setup = std::ranges::all_of(nodes, [](const Access& access) { return access.kept.empty(); });
   auto ssh_key = options.ssh_key;
+  const auto check_key = [](const std::string& path) {
+    return path.empty() || path.starts_with('/') ? Status() : fail(ErrorKind::invalid, text::ssh_key_relative(path));
+  };
   if (is_first_setup && type.uses_ssh && ssh_key.empty() && passwords->empty() && has_terminal())
-    ssh_key = trim(prompt_line("Private SSH key, at the same path on every node (empty to use a password): ", false));
-  if (!ssh_key.empty() && !ssh_key.starts_with('/')) return fail(ErrorKind::invalid, text::ssh_key_relative(ssh_key));
+    ssh_key = Questions().ask_until_valid("Private SSH key, at the same path on every node (empty to use a password)",
+                                          "", "", check_key);
+  if (auto usable = check_key(ssh_key); !usable) return usable;
   Questions questions;
   Access previous;
   for (auto& access : nodes) {

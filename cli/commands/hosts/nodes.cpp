@@ -36,6 +36,7 @@
 #include "common/message/codes/hosts.hpp"
 #include "common/message/codes/sbd_command.hpp"
 #include "common/message/codes/witness_command.hpp"
+#include "resmgr/doctor/fence_race.hpp"
 
 namespace relevo::cli::hosts {
 namespace {
@@ -90,7 +91,7 @@ void set_fence_delay_if_needed(const std::string& prefix) {
   auto session = session::Session::open_for_tool(prefix, "");
   if (!session || !session::has_undecided_fence_race(*session)) return;
   const auto now = io::local_now().at;
-  const fencing_plan::DeviceChange change{.preferred_node = fencing_plan::busiest_node(session->document(), now)};
+  const fencing_plan::DeviceChange change{.preferred_node = relevo::doctor::busiest_node(session->document(), now)};
   cib_admin::EditOptions target;
   target.client = "relevo";
   target.json = true;  // The summary of a change would offer an undo.
@@ -239,12 +240,15 @@ int remove(const Arguments& args) {
       return hostd::client::print_errors(quorate.error());
     if (const auto safe = args.has("skip-offline") && !force ? check_dlm_can_stop(root, name) : Status{}; !safe)
       return hostd::client::print_errors(safe.error());
-    if (const int code = hostd::client::run_on_hosts(root, ops.destroy_hosts, {.hosts = {name}, .force = force});
-        code != exit_ok) {
-      if (!args.has("skip-offline") && !force) {
-        print_warning(msg::hosts::removal_aborted());
-        return code;
-      }
+    const auto destroyed = hostd::client::request(root, ops.destroy_hosts, {.hosts = {name}, .force = force});
+    if (!destroyed && !args.has("skip-offline") && !force) {
+      const int code = hostd::client::print_errors(destroyed.error());
+      print_warning(msg::hosts::removal_aborted());
+      return code;
+    }
+    // The user has accepted an unreachable node, so the failure is not an error of this command.
+    if (!destroyed) {
+      print_warning(destroyed.error().reason);
       print_warning(msg::hosts::removed_node_may_run_resources(name));
     }
     witness_admin::wait_for_claim(root, 60s);
@@ -255,6 +259,9 @@ int remove(const Arguments& args) {
       return hostd::client::print_errors(done.error());
     (void)node_admin::remove_node({.name = name, .force = true, .root = prefix, .checks_fence_delay = false});
     say("{}: removed from the cluster", name);
+    if (!destroyed && known->contains(name))
+      say("{0} remains a known host, so 'relevo status pcsd' lists it. To forget it, run 'relevo host deauth {0}'.",
+          name);
     if (witness) finish_witness_removal(root, *witness, {witness->node});
     set_fence_delay_if_needed(prefix);
     warn_about_device_of(prefix, name, msg::fencing_change::stale_device);

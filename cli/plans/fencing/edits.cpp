@@ -375,11 +375,4 @@ std::vector<std::string> resources_on(const cib::Document& document, const std::
   return ids;
 }
 
-std::string busiest_node(const cib::Document& document, WallTime now) {
-  const auto nodes = edit::node_names(document);
-  const auto busiest = std::ranges::max_element(
-      nodes, {}, [&](const std::string& node) { return resources_on(document, node, now).size(); });
-  return busiest == nodes.end() ? "" : *busiest;
-}
-
 }  // namespace relevo::cli::fencing_plan

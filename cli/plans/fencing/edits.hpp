@@ -62,9 +62,6 @@ Result<std::map<std::string, std::string>> select_runners(const cib::Document& d
 /// Fails if the cluster would fence a node as soon as fencing is enabled, for example because a stop has failed there.
 Status check_nothing_to_fence(const cib::Document& document, WallTime now);
 
-/// Returns the node that runs the most resources, or the first of several.
-[[nodiscard]] std::string busiest_node(const cib::Document& document, WallTime now);
-
 /// Returns the resources that are active on the node, except fence devices.
 [[nodiscard]] std::vector<std::string> resources_on(const cib::Document& document, const std::string& node,
                                                     WallTime now);

@@ -185,7 +185,9 @@ def proxmox() -> None:
         changes_nothing(lab, f"{line} --insecure", "--vm nodo2.example.com=ID")
         changes_nothing(lab, line, "For a self-signed certificate, add --insecure")
         changes_nothing(lab, f"{line} --address nodo1={CLIENT_ADDRESS}:8006", "--option ipport=PORT")
-        seen = converse(lab, [("Arrangement [1]", ""), ("Address of the Proxmox server of nodo1", CLIENT_ADDRESS),
+        seen = converse(lab, [("Arrangement [1]", "yes"), ("Arrangement [1]", ""),
+                              ("Address of the Proxmox server of nodo1", f"https://{CLIENT_ADDRESS}/"),
+                              ("Address of the Proxmox server of nodo1", CLIENT_ADDRESS),
                               ("[root@pam]", ""), ("Password of root@pam", PASSWORD), (f"[{CLIENT_ADDRESS}]", ""),
                               ("[root@pam]", ""), ("[the same]", ""), ("self-signed", "y"),
                               ("ID of the virtual machine nodo1", "101"), ("ID of the virtual machine nodo2", "102"),
