@@ -237,6 +237,7 @@ std::string nodes_line(const status::ClusterView& cluster) {
     by_state[{state == "online", state}].push_back(node.name);
   }
   std::vector<std::string> parts;
+  parts.reserve(by_state.size());
   for (const auto& [key, names] : by_state)
     parts.push_back(fmt::format(
         "{} {}", key.first && names.size() > max_online_names ? std::to_string(names.size()) : join(names, ", "),

@@ -13,7 +13,7 @@ namespace {
 
 std::optional<std::size_t> terminal_dimension(const char* variable, unsigned short winsize::* dimension) {
   const char* const text = std::getenv(variable);
-  if (const auto given = parse_uint(text == nullptr ? "" : text); given && *given > 0) return *given;
+  if (const auto given = parse_uint(text == nullptr ? "" : text); given && *given > 0) return given;
   winsize size{};
   if (::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.*dimension == 0) return std::nullopt;
   return size.*dimension;
