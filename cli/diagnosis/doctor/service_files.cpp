@@ -143,8 +143,10 @@ class FileSearch {
 
   void add_configuration(const std::string& path) {
     constexpr std::size_t max_files = 2000;
-    if (found_.configuration.size() >= max_files ||
-        matches_any(path, {"*/.*", "*~", "*.dpkg-*", "*.ucf-*", "*.rpmnew", "*.rpmsave"}) || !add(path))
+    // Most hidden files belong to editors and version control, but these hold passwords and settings.
+    const bool is_hidden = matches_any(path, {"*/.*"}) && !matches_any(path, {"*/.htpasswd", "*/.htaccess", "*/.env"});
+    if (found_.configuration.size() >= max_files || is_hidden ||
+        matches_any(path, {"*~", "*.dpkg-*", "*.ucf-*", "*.rpmnew", "*.rpmsave"}) || !add(path))
       return;
     std::error_code ignored;
     const auto status = fs::symlink_status(path, ignored);
