@@ -52,7 +52,10 @@ def files(lab: Lab) -> None:
     expect(status(lab)["warnings"] == warnings, "a note is no warning")
     expect("new.conf" in shell(lab, ACTIVE, "script -qec 'relevo status' /dev/null"), "the status on a terminal has the note")
     expect("relevo status failover" in shell(lab, ACTIVE, "relevo status"), "the status in a pipe points to the note")
-    shell(lab, ACTIVE, "rm /etc/nginx/conf.d/new.conf")
+    shell(lab, ACTIVE, "rm /etc/nginx/conf.d/new.conf; cd /etc/nginx; echo user:hash > .htpasswd; touch .nginx.conf.swp")
+    check_periodically(lab)
+    expect("/etc/nginx/.htpasswd" in notes(lab) and ".swp" not in notes(lab), "a hidden password file counts, but not the file of an editor")
+    shell(lab, ACTIVE, "rm /etc/nginx/.htpasswd /etc/nginx/.nginx.conf.swp")
     check_periodically(lab)
     expect(shell(lab, ACTIVE, "cibadmin -Q | grep takeover-comparison") == before, "the next check after a repair restores the published value")
 
