@@ -22,6 +22,7 @@ SELECTION = {
     "client": "invalid_byte",
     "clone_request": "* !constraint_*",
     "cloud": "timers_short fix_timers",
+    "comparison": "pass_*",
     "container": "*",
     "controller": "* !connected !invalid_ancestry_* !leases_resumed !node_list_changed",
     "doctor": "*",
@@ -41,7 +42,7 @@ SELECTION = {
                   score_* is_* node_unusable step_* with_suggestion *_not_found resource_empty resource_*assigned
                   by_* resource_unmanaged resource_blocked node_unreachable resource_disabled resource_orphaned
                   surplus_instance no_quorum stopped_after_failure no_eligible_node no_capacity *_stopped undecided""",
-    "failing_check": "everywhere",
+    "failing_check": "everywhere pass",
     "fencing": "*",
     "forecast": "* !event_*",
     "general": "*",
@@ -83,7 +84,7 @@ SELECTION = {
     "status": "* !waiting_for_cluster !node_joining !cluster_stopped !select_* !command_timed_out !no_terminal",
     "takeover": "*",
     "temporary": "*",
-    "trial": "passed_on failed* unchecked start_* agent_failed unit_*",
+    "trial": "passed_on failed* unchecked start_* agent_failed unit_* *schedule* not_repeated",
     "unit_guard": "notice_* kept_* not_*",
     "update": "notice_*",
     "verify": """*_conflict order_cycle cycle_* resource_unplaceable node_banned node_without_capacity quorum_ignored

@@ -312,7 +312,7 @@ def advises_on_warnings(lab, browser):
     risk = "[...document.querySelectorAll('[aria-labelledby=risks] li')].find((one) => one.innerText.includes('/no/such/program'))"
     browser.wait("the warning, with its next step", f"{risk}?.querySelector('details')")
     browser.run(f"{risk}.querySelector('summary').click()")
-    browser.wait("what to do", f"{risk}?.innerText.includes('make it executable')")
+    browser.wait("what to do", f"{risk}?.innerText.includes('relevo alert test')")
     lab.sh("nodo1", "pcs", "alert", "delete", "nobody")
     browser.wait("the warning to end by itself", f"!{risk}")
 
