@@ -20,7 +20,7 @@ TOOLS = {link.name for link in (BIN / "compat").iterdir()}
 # Programs of the operating system and of other packages, and the other programs of Relevo.
 OTHER_PROGRAMS = {"ansible-playbook", "ausearch", "blkid", "chmod", "chown", "drbdadm", "echo", "export", "hostnamectl", "id", "ip", "journalctl", "keepalived", "man",
                   "mount", "relevo-arbiter", "relevo-hostd", "semodule", "ss", "ssh", "stonith", "systemctl", "tar", "tunegfs2", "ulimit",
-                  "apt-get", "dnf", "useradd", "vgchange", "wipefs"}
+                  "apt-get", "dnf", "useradd", "vgchange", "wipefs", "zypper"}
 BEFORE_MIGRATION = "the host still runs Pacemaker and Corosync, and the command is theirs"
 IN_CRM_SHELL = "the command is typed at the prompt of crm"
 QUOTES_INPUT = "the message quotes the command that has failed"

@@ -17,7 +17,7 @@ TABLE = "resmgr/model/relevo_attributes.cpp"
 # These literals look like attributes, but name something else.
 OTHER_NAMES = {
     "programs and units": "relevo-arbiter relevo-hostd relevo-hostd-helper relevo-membershipd relevo-metrics relevo-resmgrd "
-                          "relevo-stop-propagation relevo-update-job",
+                          "relevo-stop-propagation relevo-update- relevo-update-job",
     "processes and logs": "relevo-disks relevo-dns relevo-init relevo-keeper relevo-lab relevo-standin relevo-super relevo-tracker "
                           "relevo-trial relevo-watchdog",
     "process groups": "relevo-departure relevo-keyring relevo-libcpg",

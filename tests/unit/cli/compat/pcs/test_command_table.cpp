@@ -96,7 +96,8 @@ TEST_CASE("pcs: a command accepts the options that it declares, and refuses anot
   for (const auto& command : pcs::command_table()) {
     INFO(command.name);
     auto usage = pcs::usage_line(command);
-    std::ranges::replace_if(usage, [](char c) { return c == '[' || c == ']' || c == '|' || c == '='; }, ' ');
+    std::ranges::replace_if(
+        usage, [](char c) { return std::string_view("[]()|=").find(c) != std::string_view::npos; }, ' ');
     for (const auto& word : words(usage))
       if (word.starts_with("--")) CHECK(command.has_option(word));
     for (const auto& option : command.options) {
