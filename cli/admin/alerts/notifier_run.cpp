@@ -130,7 +130,7 @@ class NotifierRun {
     seen.is_idle = snapshot_.idle;
     const auto update = status::read_update_progress(snapshot_);
     seen.is_updating = update && update->is_running(conditions.now.at);
-    // An update that has stopped leaves a node in standby, and may have nobody watching it.
+    // A stopped update leaves a node in standby. That is not planned work, so it must be reported without a long delay.
     if (update && !seen.is_updating) seen.has_planned_work = false;
     // Without the history, an outage and a lost readiness are still reported.
     const auto history =

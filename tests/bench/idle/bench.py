@@ -109,7 +109,7 @@ def rare_work(lab: "Lab", fence_parameters: Callable[[str], list[str]]) -> dict[
         return f"printf '%s\\n' action=monitor {' '.join(fence_parameters(target))} | fence_ipmilan"
 
     device_monitors = shell(lab, "nodo1", "cibadmin --query --xpath \"//primitive[@class='stonith']//op[@name='monitor']\"")
-    assert device_monitors.count('interval="10min"') == lab.count, f"the devices have another interval than this benchmark assumes: {device_monitors}"
+    assert device_monitors.count('interval="10min"') == lab.count, f"the benchmark expects a monitor interval of 10 minutes, but found: {device_monitors}"
     return {"fence device monitor": cost(600, monitor, lab.nodes()),
             "five short checks an hour": cost(HOUR / 5, partial(checks, "false"), lab.nodes()),
             "hourly checks": cost(HOUR, partial(checks, "true"), lab.nodes()),

@@ -42,14 +42,14 @@ def files(lab: Lab) -> None:
     on_both(lab, "echo \"server { server_name $(hostname); }\" > /etc/nginx/conf.d/both.conf")
     for node in NODES:
         check_periodically(lab, node, hourly=True)
-    expect(not notes(lab), "work on both nodes leaves no note")
+    expect(not notes(lab), "the same edit on both nodes is not reported")
     before = shell(lab, ACTIVE, "cibadmin -Q | grep takeover-comparison")
     warnings = status(lab)["warnings"]
 
     shell(lab, ACTIVE, "echo 'server { server_name planted; }' > /etc/nginx/conf.d/new.conf")
     check_periodically(lab, hourly=True)
     expect("/etc/nginx/conf.d/new.conf (missing on nodo2" in notes(lab), "the hourly check names a file that only the active node has")
-    expect(status(lab)["warnings"] == warnings, "a note is no warning")
+    expect(status(lab)["warnings"] == warnings, "a differing file adds no warning to the status")
     expect("new.conf" in shell(lab, ACTIVE, "script -qec 'relevo status' /dev/null"), "the status on a terminal has the note")
     expect("relevo status failover" in shell(lab, ACTIVE, "relevo status"), "the status in a pipe points to the note")
     shell(lab, ACTIVE, "rm /etc/nginx/conf.d/new.conf; cd /etc/nginx; echo user:hash > .htpasswd; touch .nginx.conf.swp")
@@ -70,14 +70,14 @@ def certificates(lab: Lab) -> None:
         return shell(lab, node, "cat /var/tmp/alerts 2>/dev/null", check=False).splitlines()
 
     install_certificate(lab, 5)
-    expect(f"{CERTIFICATE} on nodo2.example.com expires on" in notes(lab), "a certificate near its expiry is a note")
-    expect(not findings(lab), "the note is no WARN")
+    expect(f"{CERTIFICATE} on nodo2.example.com expires on" in notes(lab), "the status names a certificate that expires soon")
+    expect(not findings(lab), "the doctor does not warn before the certificate has expired")
     wait_until("the alert arrives", lambda: alerts(STANDBY), 60, 0.5)
     check_periodically(lab, hourly=True)
     expect(len(alerts(STANDBY) + alerts(ACTIVE)) == 1 and CERTIFICATE in alerts(STANDBY)[0], "repeated checks raise one alert")
     install_certificate(lab, -1)
     wait_readiness(lab, "nginx", "unchecked", "expired on")
-    expect(any(line.startswith("WARN takeover.certificates") for line in findings(lab)), "an expired certificate is a WARN")
+    expect(any(line.startswith("WARN takeover.certificates") for line in findings(lab)), "the doctor warns about an expired certificate")
     install_certificate(lab, 80)
     expect(not notes(lab), "a renewal ends the finding without a command")
 
@@ -86,7 +86,7 @@ def network(lab: Lab) -> None:
     shell(lab, STANDBY, "ip route del 10.9.0.0/24")
     check_periodically(lab)
     wait_readiness(lab, "nginx", "unchecked", "lacks the route to 10.9.0.0/24")
-    expect([line[:20] for line in findings(lab)] == ["WARN takeover.routes"], "a missing route is one WARN")
+    expect([line[:20] for line in findings(lab)] == ["WARN takeover.routes"], "the doctor warns once about a missing route")
     shell(lab, STANDBY, "ip route add 10.9.0.0/24 via 172.31.0.2")
     shell(lab, ACTIVE, "relevo vip add 172.31.0.101 --via probe:61000")
     shell(lab, STANDBY, "nft 'add table inet t; add chain inet t c { type filter hook input priority 0; }; add rule inet t c tcp dport 61000 drop'")

@@ -173,7 +173,7 @@ def renewal(lab: Lab) -> None:
     wait_readiness(lab, "nginx-check", "ready")
     on_both(lab, "cd /etc/nginx; cp -a nginx.conf /tmp/same; mv /tmp/same nginx.conf; touch mime.types")
     findings(lab)
-    expect(readiness(lab, "nginx").startswith("ready"), "a file with the same content, owner and mode is no change")
+    expect(readiness(lab, "nginx").startswith("ready"), "the service stays ready after a file is rewritten with the same content, owner and mode")
 
     write_file(lab, STANDBY, "/run/hold-lock.py", HOLD_LOCK)
     shell(lab, STANDBY, "systemd-run --unit package-manager --service-type=notify -p NotifyAccess=all python3 /run/hold-lock.py")
