@@ -12,6 +12,10 @@ bool is_plain_address(const Operation& op) {
          !op.meta.contains("clone-max") && model::are_batchable(op.parameters);
 }
 
+bool is_unit_or_check(const Operation& op) {
+  return op.klass == "systemd" || (op.provider == "relevo" && op.type == "healthcheck");
+}
+
 Instant next_batch_time(Instant now, Duration interval) { return now + interval - now.time_since_epoch() % interval; }
 
 namespace {

@@ -91,7 +91,7 @@ void Core::finish_recurring(Resource& resource, const Key& key, OperationResult 
   // A repeat that came during the run has another call id and wants a run of its own.
   const bool repeated = entry.call_id != result.call_id;
   entry.due = repeated ? turn.now : turn.now + key.interval;
-  if (!repeated && result.rc == model::ocf_ok && is_batched(resource, entry.operation))
+  if (!repeated && result.rc == model::ocf_ok && (is_batched(resource, entry.operation) || is_unit_or_check(entry.operation)))
     entry.due = next_batch_time(turn.now, key.interval);
   if (!repeated && (changed || entry.report)) {
     entry.report = false;

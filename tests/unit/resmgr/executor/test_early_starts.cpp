@@ -58,7 +58,7 @@ TEST_CASE_METHOD(StartedEarly, "an exit after the settle time is only a failed m
   done(0);
   after(2s);
   done(0);
-  CHECK(core.next_deadline() == now + 10s);
+  CHECK(core.next_deadline() == now + 8s);
   after(10s);
   CHECK(find_dead() == "a monitor rc=7 status=0");
 }

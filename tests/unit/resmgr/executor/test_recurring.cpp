@@ -30,6 +30,26 @@ TEST_CASE("executor: the interval counts from the end of a run, so slow monitors
   CHECK(s.core.next_deadline() == s.now + 10s);
 }
 
+TEST_CASE("executor: the monitors of units and health checks run together while they succeed", "[executor]") {
+  Script s;
+  auto unit = operation("unit", "monitor", 10s), check = operation("check", "monitor", 5s);
+  unit.klass = "systemd";
+  check.provider = "relevo";
+  check.type = "healthcheck";
+  s.after(6s);
+  s.execute(unit);
+  s.done(0);
+  s.after(1s);
+  s.execute(check);
+  s.done(0);
+  CHECK(s.after(2999ms).empty());
+  CHECK(s.after(1ms) == "run check monitor | run unit monitor");
+  s.done(0);
+  s.after(2s);
+  s.done(7, s.spawned[s.spawned.size() - 2].token.value);
+  CHECK(s.core.next_deadline() == s.now + 5s);
+}
+
 TEST_CASE("executor: a repeat of a recurring operation runs it now and reports under the new call id", "[executor]") {
   Script s;
   s.execute(operation("a", "monitor", 10s));
