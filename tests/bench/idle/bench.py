@@ -110,6 +110,8 @@ def rare_work(lab: "Lab", fence_parameters: Callable[[str], list[str]]) -> dict[
 
     device_monitors = shell(lab, "nodo1", "cibadmin --query --xpath \"//primitive[@class='stonith']//op[@name='monitor']\"")
     assert device_monitors.count('interval="10min"') == lab.count, f"the benchmark expects a monitor interval of 10 minutes, but found: {device_monitors}"
+    # The first run after the set-up also does the work that follows a change of the configuration.
+    unit_cost(HOUR, partial(checks, "false"), lab.nodes())
     return {"fence device monitor": cost(600, monitor, lab.nodes()),
             "five short checks an hour": cost(HOUR / 5, partial(checks, "false"), lab.nodes()),
             "hourly checks": cost(HOUR, partial(checks, "true"), lab.nodes()),
