@@ -25,7 +25,7 @@ endfunction()
 relevo_agent(heartbeat IPaddr2 relevo_agents_address relevo_common_net relevo_common_ipc)
 relevo_agent(heartbeat Dummy)
 relevo_agent(pacemaker Dummy)
-relevo_agent(relevo healthcheck relevo_agents_probes relevo_common_health relevo_common_net relevo_resmgr_model ${CMAKE_DL_LIBS})
+relevo_agent(relevo healthcheck relevo_agents_probes relevo_common_config relevo_common_health relevo_common_net relevo_resmgr_model ${CMAKE_DL_LIBS})
 # It loads OpenSSL at run time, so the build needs only the headers.
 target_include_directories(agent_relevo_healthcheck SYSTEM PRIVATE ${OPENSSL_INCLUDE_DIR})
 

@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "common/base/text.hpp"
+#include "common/health/check.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/failing_check.hpp"
 #include "common/message/codes/health_check.hpp"
@@ -102,8 +103,7 @@ io::ChildSpec shell_process_for(const std::string& command, const std::string& u
   // A pipe for the output would be closed when the script exits, and SIGPIPE would kill its background jobs.
   spec.arguments.insert(spec.arguments.end(), {"-c", "exec >/dev/null 2>&1; eval \"$RELEVO_SCRIPT\"", "sh"});
   spec.arguments.insert(spec.arguments.end(), extra_arguments.begin(), extra_arguments.end());
-  spec.environment = {
-      {"PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"}, {"HOME", "/"}, {"LC_ALL", "C.UTF-8"}};
+  spec.environment = {{"PATH", health::command_search_path}, {"HOME", "/"}, {"LC_ALL", "C.UTF-8"}};
   // The extra arguments go to the last program of the command, as if they had been typed at its end.
   spec.environment["RELEVO_SCRIPT"] = extra_arguments.empty() ? command : command + " \"$@\"";
   return spec;

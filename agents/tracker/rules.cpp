@@ -77,10 +77,13 @@ Status read_check_action(Check& check, const std::map<std::string, std::string>&
   const auto action = is_typed ? health::parse_check(typed->second, health::loopback_address)
                                : health::check_from_script(script->second);
   if (!action) return invalid_value(typed->first, model::without_check_secrets(typed->first, typed->second));
-  if (health::type_of(*action).command_prefix)
-    check.script = health::tracker_script(*action);
+  // `check-NAME` has the timing. The other agent also needs the timeout, and it finds the address of the node.
+  if (health::type_of(*action).command_prefix && action->address != health::node_address)
+    check.script = health::tracker_script(health::with_default_options(*action));
   else
     check.agent_check = health::check_text(*action, health::loopback_address);
+  // The agent must reach its own timeout first, because only it can give the reason.
+  if (!check.agent_check.empty() && action->options.timeout != 0ms) check.timeout = action->options.timeout + 1s;
   check.has_secret_name = !is_typed && !health::is_numbered_name(check.name, health::check_name(*action)) &&
                           model::without_check_secrets(script->first, script->second) != script->second;
   return {};

@@ -7,6 +7,7 @@
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
 #include "common/health/probe_target.hpp"
+#include "common/message/codes/check_options.hpp"
 #include "common/message/codes/health_check.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/vip.hpp"
@@ -32,7 +33,9 @@ static_assert(std::ranges::is_sorted(check_types, {}, &CheckType::kind));
 
 /// In tracker_script(), this precedes the text of a check that has no equivalent command.
 constexpr std::string_view text_marker = "false # ";
-constexpr std::string_view address_separator = " at ";
+/// This precedes the text of a check that release 0.4.0 cannot run. Its shell must not reach a second line of the text.
+constexpr std::string_view new_text_marker = "exit 1 # ";
+constexpr std::string_view address_separator = " at ", node_suffix = " at node";
 
 const CheckType* find_type(std::string_view name) {
   const auto* found = std::ranges::find(check_types, name, &CheckType::name);
@@ -76,6 +79,45 @@ Result<Check> parse_port(const CheckType& type, const std::string& text, const s
   return Check{type.kind, lacks_host ? default_address : ip_text(*ip), target->port};
 }
 
+Result<Check> parse_connection(const CheckType& type, const std::string& text, const std::string& default_address) {
+  const auto parse = type.operand == Operand::url ? parse_http : parse_port;
+  if (!text.ends_with(node_suffix)) return parse(type, text, default_address);
+  auto check = parse(type, std::string(trim(text.substr(0, text.size() - node_suffix.size()))), node_address);
+  if (check && check->address != node_address) return fail(ErrorKind::invalid, msg::check_options::two_addresses(text));
+  return check;
+}
+
+/// Parses the text of a check from its type on.
+Result<Check> parse_type_and_operand(std::string_view text, const std::string& default_address) {
+  const auto invalid = [&text] { return fail(ErrorKind::invalid, msg::vip::invalid_check(text)); };
+  const auto name = text.substr(0, text.find(' '));
+  const std::string rest(trim(text.substr(name.size())));
+  const auto* type = find_type(name);
+  if (type == nullptr || rest.empty()) return invalid();
+  if (type->operand == Operand::command) return Check{.kind = type->kind, .argument = rest};
+  if (const auto all = words(rest); all.size() > 1 && is_option(all.back()))
+    return fail(ErrorKind::invalid, msg::check_options::misplaced(all.back(), name));
+  if (type->operand == Operand::url || type->operand == Operand::port)
+    return parse_connection(*type, rest, default_address);
+  // The name and the path become part of a command, so they must be one word for a shell.
+  const bool is_word = rest.find_first_of(" \t\r\n|&;<>()$`\\\"'*?[]") == std::string::npos && !rest.starts_with('-');
+  if (!is_word || (type->operand == Operand::path && !rest.starts_with('/'))) return invalid();
+  return Check{.kind = type->kind, .argument = rest};
+}
+
+std::string type_and_operand_text(const Check& check, const std::string& default_address) {
+  const auto& type = type_of(check);
+  const auto address = check.address == default_address ? "" : bracketed(check.address);
+  if (type.operand == Operand::port)
+    return fmt::format("{} {}{}{}", type.name, address, address.empty() ? "" : ":", check.port);
+  if (type.operand != Operand::url) return fmt::format("{} {}", type.name, check.argument);
+  const auto& host = check.host.empty() ? address : check.host;
+  const bool is_default_port = check.port == (check.kind == Kind::https ? 443 : 80);
+  const auto text = fmt::format("{} {}{}{}", type.name, host.empty() ? "" : fmt::format("{}://{}", type.name, host),
+                                is_default_port ? "" : fmt::format(":{}", check.port), check.argument);
+  return check.host.empty() || address.empty() ? text : fmt::format("{}{}{}", text, address_separator, check.address);
+}
+
 }  // namespace
 
 const CheckType& type_of(const Check& check) { return check_types.at(static_cast<std::size_t>(check.kind)); }
@@ -90,38 +132,35 @@ std::string all_check_forms() {
 bool is_check_kind(std::string_view word) { return find_type(word) != nullptr; }
 
 Result<Check> parse_check(std::string_view text, const std::string& default_address) {
-  const auto invalid = [&text] { return fail(ErrorKind::invalid, msg::vip::invalid_check(text)); };
-  text = trim(text);
-  const auto name = text.substr(0, text.find(' '));
-  const std::string rest(trim(text.substr(name.size())));
-  const auto* type = find_type(name);
-  if (type == nullptr || rest.empty()) return invalid();
-  if (type->operand == Operand::url) return parse_http(*type, rest, default_address);
-  if (type->operand == Operand::port) return parse_port(*type, rest, default_address);
-  // The name and the path become part of a command, so they must be one word for a shell.
-  const bool is_word = rest.find_first_of(" \t\r\n|&;<>()$`\\\"'*?[]") == std::string::npos && !rest.starts_with('-');
-  if (type->operand != Operand::command && !is_word) return invalid();
-  if (type->operand == Operand::path && !rest.starts_with('/')) return invalid();
-  return Check{.kind = type->kind, .argument = rest};
+  auto options = parse_options(text);
+  if (!options) return pass(options.error());
+  const auto rest = without_options(text);
+  auto check = parse_type_and_operand(rest.empty() ? trim(text) : rest, default_address);
+  if (!check) return check;
+  if (!options->statuses.empty() && !check->is_http())
+    return fail(ErrorKind::invalid, msg::check_options::status_needs_http(type_of(*check).name));
+  check->options = std::move(*options);
+  return check;
 }
 
 std::string check_text(const Check& check, const std::string& default_address) {
-  const auto& type = type_of(check);
-  const auto address = check.address == default_address ? "" : bracketed(check.address);
-  if (type.operand == Operand::port)
-    return fmt::format("{} {}{}{}", type.name, address, address.empty() ? "" : ":", check.port);
-  if (type.operand != Operand::url) return fmt::format("{} {}", type.name, check.argument);
-  const auto& host = check.host.empty() ? address : check.host;
-  const bool is_default_port = check.port == (check.kind == Kind::https ? 443 : 80);
-  const auto text = fmt::format("{} {}{}{}", type.name, host.empty() ? "" : fmt::format("{}://{}", type.name, host),
-                                is_default_port ? "" : fmt::format(":{}", check.port), check.argument);
-  return check.host.empty() || address.empty() ? text : fmt::format("{}{}{}", text, address_separator, check.address);
+  const bool is_at_node = check.address == node_address;
+  return fmt::format("{}{}{}", options_text(check.options),
+                     type_and_operand_text(check, is_at_node ? check.address : default_address),
+                     is_at_node ? node_suffix : "");
+}
+
+bool needs_release_0_5(const Check& check) { return check.options != Options() || check.address == node_address; }
+
+Check with_default_options(Check check) {
+  check.options = {};
+  return check;
 }
 
 std::vector<std::pair<std::string, std::string>> check_parameters(const Check& check) {
   // Every release has stored these two types with `port`. Another form would restart the existing checks.
-  const bool uses_port = check.kind == Kind::http || check.kind == Kind::tcp;
-  return {{"address", check.address},
+  const bool uses_port = (check.kind == Kind::http || check.kind == Kind::tcp) && !needs_release_0_5(check);
+  return {{"address", check.address == node_address ? "" : check.address},
           {"port", uses_port ? std::to_string(check.port) : ""},
           {"url_path", uses_port ? check.argument : ""},
           {"host", uses_port ? check.host : ""},
@@ -148,6 +187,7 @@ Result<Check> check_from_parameters(const std::function<std::string(const char*)
 }
 
 std::string tracker_script(const Check& check) {
+  if (needs_release_0_5(check)) return fmt::format("{}{}", new_text_marker, check_text(check, loopback_address));
   const auto& type = type_of(check);
   if (!type.command_prefix) return fmt::format("{}{}", text_marker, check_text(check, loopback_address));
   // The tracker recognizes these commands, and makes the checks without the named programs.
@@ -156,6 +196,10 @@ std::string tracker_script(const Check& check) {
 }
 
 Check check_from_script(const std::string& script) {
+  if (script.starts_with(new_text_marker))
+    if (auto check = parse_check(script.substr(new_text_marker.size()), loopback_address);
+        check && tracker_script(*check) == script)
+      return std::move(*check);
   for (const auto& type : check_types) {
     const auto prefix = type.command_prefix.value_or(text_marker);
     if (!script.starts_with(prefix)) continue;
@@ -173,7 +217,7 @@ std::string check_name(const Check& check) {
   constexpr std::size_t max_length = 40;
   const auto& type = type_of(check);
   if (type.operand == Operand::url || type.operand == Operand::command) return std::string(type.name);
-  auto name = check_text(check, loopback_address).substr(0, max_length);
+  auto name = check_text(with_default_options(check), loopback_address).substr(0, max_length);
   std::ranges::replace_if(name, [](char c) { return name_characters.find(c) == std::string_view::npos; }, '-');
   return name;
 }

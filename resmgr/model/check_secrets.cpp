@@ -44,7 +44,7 @@ std::string run_file_without_secrets(std::string_view text) {
   for (const auto& line : split(text, '\n')) {
     const auto indentation = line.find_first_not_of(' ');
     if (block_indentation != std::string::npos && indentation >= block_indentation) continue;
-    block_indentation = trim(line).starts_with("command ") ? indentation : std::string::npos;
+    block_indentation = health::without_options(line).starts_with("command ") ? indentation : std::string::npos;
     lines.push_back(without_secret_operand(line));
   }
   return join(lines, "\n");

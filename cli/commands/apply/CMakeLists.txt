@@ -1,4 +1,4 @@
 relevo_library(cli_commands_apply SHELL DEPS relevo_cli_admin_resource
   relevo_cli_session relevo_cli_support relevo_common_base relevo_common_io
-  relevo_resmgr_client relevo_resmgr_events_log relevo_resmgr_manifest relevo_resmgr_metadata relevo_resmgr_secrets
+  relevo_resmgr_client relevo_resmgr_edit_vip relevo_resmgr_events_log relevo_resmgr_manifest relevo_resmgr_metadata relevo_resmgr_secrets
   relevo_resmgr_status nlohmann_json::nlohmann_json)

@@ -23,6 +23,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/client/access.hpp"
+#include "resmgr/edit/vip/checks.hpp"
 #include "resmgr/manifest/forecast.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
 #include "resmgr/secrets/parameters.hpp"
@@ -117,6 +118,11 @@ Result<int> apply_file(session::Session& session, const Request& request, Report
 
   const auto plan = manifest::plan_apply(session.document(), *text, options);
   if (!plan) return pass(plan.error());
+  if (session.live() && !request.check)
+    if (const auto supported = edit::vip::require_supported_checks(session.document(), plan->document,
+                                                                   session.snapshot().all_members_run_0_5());
+        !supported)
+      return pass(supported.error());
   if (times->rollback_after && !plan->differences.empty() && cib::bool_option(plan->document, "maintenance-mode"))
     return fail(ErrorKind::invalid, msg::manifest::rollback_in_maintenance());
   report.differences = plan->differences;

@@ -94,6 +94,9 @@ int replace_checks(session::Session& session, const std::string& address, const 
   const auto canonical = ip ? ip_text(*ip) : found->address;
   const auto checks = parse_checks(texts, canonical);
   if (!checks) return print_error(checks.error());
+  if (const auto supported = edit::vip::require_supported_checks(*checks, session.snapshot().all_members_run_0_5());
+      !supported)
+    return print_error(supported.error());
   // The files of keepalived define the checks that the nodes run for an imported address.
   const bool is_imported = edit::vip::is_imported(session.document(), found->unit_id);
   if (is_imported && services.empty())

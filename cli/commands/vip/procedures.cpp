@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "common/health/timing.hpp"
 #include "common/message/codes/via.hpp"
 #include "common/message/codes/vip_command.hpp"
 #include "common/xml/tree.hpp"
@@ -46,16 +47,19 @@ procedure::Part wait_for_cluster(bool may_time_out) {
 }
 
 /// Adds the parts that follow edit::vip::set_checks(). The location rule comes after the nodes have published their
-/// results, or after about 13 s. The address would otherwise move to the first node that publishes one.
-void add_check_rule(procedure::Sequence& steps, const std::string& id) {
-  steps.add(derived_step([id, polls = 0](const cib::Document& document) mutable {
+/// results, or about 8 s after the timeout of the slowest check. The address would otherwise move to the first node
+/// that publishes one.
+void add_check_rule(procedure::Sequence& steps, const std::string& id, const edit::vip::Checks& checks) {
+  std::chrono::milliseconds longest = 5s;
+  for (const auto& check : checks) longest = std::max(longest, health::tracker_timing(check).timeout);
+  steps.add(derived_step([id, max_polls = (longest + 7s) / 100ms, polls = 0](const cib::Document& document) mutable {
     // The results of the previous checks stay until the tracker has restarted.
     if (polls++ == 0) return Step{.kind = Step::Kind::pause, .time = 1500ms};
     const auto published = edit::vip::transient_attribute_values(document, vip_score::attribute_of(id));
     const bool is_complete = std::ranges::all_of(
         scheduler::read_cluster_state(document, {}).nodes,
         [&](const auto& node) { return !node.online || published.contains(std::string(node.name)); });
-    return is_complete || polls > 120 ? Step{} : Step{.kind = Step::Kind::pause, .time = 100ms};
+    return is_complete || polls > max_polls ? Step{} : Step{.kind = Step::Kind::pause, .time = 100ms};
   }));
   steps.add(commit_draft([id](edit::Draft& draft) { edit::vip::add_check_constraint(draft, id); }));
 }
@@ -95,7 +99,7 @@ procedure::Sequence check_replacement(const std::string& id, const edit::vip::Ch
   steps.add(commit_draft([=](edit::Draft& draft) { edit::vip::set_checks(draft, id, checks, form); }));
   steps.add(wait_for_cluster(false));
   if (checks.empty()) return steps;
-  add_check_rule(steps, id);
+  add_check_rule(steps, id, checks);
   steps.add(wait_for_cluster(false));
   return steps;
 }
@@ -151,7 +155,7 @@ procedure::Sequence addition(const Addition& request) {
   // A timeout of these waits does not revert the addition, because an unrelated resource can keep the cluster busy.
   steps.add(wait_for_cluster(true));
   if (!request.checks.empty()) {
-    add_check_rule(steps, request.id);
+    add_check_rule(steps, request.id, request.checks);
     steps.add(wait_for_cluster(true));
   }
   if (request.has_settled)

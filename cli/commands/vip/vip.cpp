@@ -142,6 +142,10 @@ int add(const Arguments& args) {
       return hostd::client::print_errors(created.error());
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
+  if (const auto supported =
+          edit::vip::require_supported_checks(*checks, is_first || session->snapshot().all_members_run_0_5());
+      !supported)
+    return print_error(supported.error());
   auto wanted = routing->resource;
   wanted.meta.emplace_back(incomplete_marker, "true");
   const bool is_resumed = is_incomplete(session->document(), wanted.id);
@@ -331,7 +335,8 @@ int check(const Arguments& args) {
   const auto& words = args.words();
   Words inputs(words.begin() + 1, words.end());
   // Treat an unquoted `process nginx` as one check.
-  if (health::is_check_kind(inputs[0])) inputs = {relevo::join(inputs, " ")};
+  if (health::is_check_kind(inputs[0]) || (health::is_option(inputs[0]) && relevo::words(inputs[0]).size() == 1))
+    inputs = {relevo::join(inputs, " ")};
   if (inputs == Words{"none"}) inputs.clear();
   for (const auto& one : inputs)
     if (const auto parsed = health::parse_check(one, health::loopback_address); !parsed)
@@ -480,11 +485,14 @@ CommandTable commands() {
                 "A check is one of " +
                     health::all_check_forms() +
                     ".\n"
+                    "The options interval=, timeout=, fall=, rise= and status= can precede it.\n"
+                    "With 'at node' at its end, an http, https or tcp check connects to the address of each node.\n"
                     "If a check fails on the active node, the address moves to a node on which all checks pass.\n"
                     "On the address of a service, a list with an http, https or tcp check is added to that service.\n"
                     "The checks that 'relevo service' has set are never removed.\n\n"
                     "Examples:\n"
                     "  relevo vip check 192.168.1.20 'process nginx' 'file /run/ready'\n"
+                    "  relevo vip check 192.168.1.20 'timeout=10s status=200,401 https :6443/livez at node'\n"
                     "  relevo vip check 192.168.1.20 none")),
       Command("remove", "Delete a virtual IP", remove,
               Usage("ADDRESS", 1, 1,

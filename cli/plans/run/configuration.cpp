@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <map>
 #include <set>
 
 #include "cli/plans/run/agreement.hpp"
@@ -137,7 +138,7 @@ std::set<std::string> write_preferences(edit::Draft& draft, const AddressGroup& 
 
 /// Returns the IDs of the group's constraints.
 std::set<std::string> write_group(edit::Draft& draft, const AddressGroup& group, const std::string& leader,
-                                  const vip::HostFactsReader& host, vip::CheckForm form) {
+                                  const vip::HostFactsReader& host) {
   // A former follower has no check rule yet, so its preferences alone would move it to a node whose checks fail.
   const bool waits_for_rule = !group.checks.empty() && is_follower(draft.document(), leader);
   auto written = waits_for_rule ? std::set<std::string>() : write_preferences(draft, group, leader);
@@ -151,11 +152,6 @@ std::set<std::string> write_group(edit::Draft& draft, const AddressGroup& group,
       written.insert(write_constraint(draft, "rsc_colocation", id + "-together",
                                       {{"rsc", id}, {"with-rsc", leader}, {"score", "INFINITY"}}));
   }
-  vip::Checks checks;
-  for (const auto& text : group.checks)
-    if (auto check = health::parse_check(text, health::loopback_address)) checks.push_back(std::move(*check));
-  if (!checks.empty() || !vip::checks_of(draft.document(), leader).empty())
-    vip::set_checks(draft, leader, checks, form);
   return written;
 }
 
@@ -212,15 +208,16 @@ std::vector<UserMessage> write_file(edit::Draft& draft, const File& file, const 
   const auto before = agreed_file(draft.document()).value_or(File());
   auto removed = ids_of(before);
   for (const auto& id : ids_of(file)) removed.erase(id);
-  std::set<std::string> written, former_leaders;
+  std::set<std::string> written;
+  std::map<std::string, vip::Checks> checks;  // by leader; a former leader has none
   for (const auto& group : before.groups)
-    if (!group.checks.empty()) former_leaders.insert(leader_of(draft.document(), group));
+    if (!group.checks.empty()) checks[leader_of(draft.document(), group)] = {};
   for (const auto& group : file.groups) {
     const auto leader = leader_of(draft.document(), group);
-    written.merge(write_group(draft, group, leader, host, form));
-    former_leaders.erase(leader);
+    written.merge(write_group(draft, group, leader, host));
+    if (!group.checks.empty() || !vip::checks_of(draft.document(), leader).empty()) checks[leader] = checks_of(group);
   }
-  for (const auto& id : former_leaders) vip::set_checks(draft, id, {});
+  vip::set_all_checks(draft, checks, form);
   std::vector<std::string> obsolete;
   for (const auto& constraint : draft.section("constraints").children())
     if (const auto id = vip::id_of(constraint); id.starts_with(record_set) && !written.contains(id))

@@ -8,8 +8,10 @@
 #include "cli/hostd/protocol/metrics_address.hpp"
 #include "common/base/text.hpp"
 #include "common/health/check.hpp"
+#include "common/health/timing.hpp"
 #include "common/message/codes/health_check.hpp"
 #include "common/message/codes/run.hpp"
+#include "common/message/codes/run_host.hpp"
 #include "common/message/codes/vip_command.hpp"
 #include "resmgr/edit/vip/new_address.hpp"
 #include "resmgr/manifest/yaml.hpp"
@@ -24,6 +26,8 @@ using manifest::Value;
 using Words = std::vector<std::string>;
 
 constexpr std::size_t max_links = 8, max_name_length = 63, max_nic_length = 15;
+/// The tracker gets a check in one environment variable. Linux limits that to 128 KiB, which includes its name.
+constexpr std::size_t max_check_size = (128U << 10) - 64;
 constexpr const char *nodes_example = "nodes: {node1: 192.0.2.1, node2: 192.0.2.2}",
                      *addresses_example = "addresses: [{address: 192.0.2.10, prefer: node1}]";
 
@@ -38,6 +42,10 @@ bool is_name(const std::string& text, std::size_t max_length) {
 bool is_unicast(const Address& ip) {
   const auto first = ip.bytes[0];
   return ip.family == Address::Family::v4 ? first != 0 && first != 127 && first < 224 : first != 0 && first != 0xff;
+}
+
+bool is_link_local(const Address& ip) {
+  return ip.family == Address::Family::v6 && ip.bytes[0] == 0xfe && (ip.bytes[1] & 0xc0) == 0x80;
 }
 
 /// Returns the error without the secrets of the check that it quotes, because `relevo run` logs it.
@@ -234,6 +242,33 @@ Result<File> parse(std::string_view text, const std::string& path) {
   if (problems.error_count() == 0) return file;
   manifest::report_no_break_spaces(text, problems);
   return problems.failure();
+}
+
+std::vector<health::Check> checks_of(const AddressGroup& group) {
+  std::vector<health::Check> checks;
+  for (const auto& text : group.checks)
+    if (auto check = health::parse_check(text, health::loopback_address)) checks.push_back(std::move(*check));
+  return checks;
+}
+
+std::vector<UserMessage> unusable_settings(const File& file) {
+  std::vector<UserMessage> problems;
+  for (const auto& group : file.groups) {
+    for (const auto& address : group.addresses)
+      if (const auto ip = parse_ip(address.substr(0, address.find('/'))); ip && is_link_local(*ip) && group.nic.empty())
+        problems.push_back(msg::run_host::link_local_needs_nic(address));
+    for (const auto& check : group.checks)
+      if (check.size() > max_check_size)
+        problems.push_back(msg::run_host::command_too_long(group.addresses.front(), check.size(), max_check_size));
+  }
+  return problems;
+}
+
+std::chrono::milliseconds longest_check_timeout(const File& file) {
+  std::chrono::milliseconds longest{0};
+  for (const auto& group : file.groups)
+    for (const auto& check : checks_of(group)) longest = std::max(longest, health::tracker_timing(check).timeout);
+  return longest;
 }
 
 std::string format(const File& file) {

@@ -1,6 +1,7 @@
 // The YAML file of `relevo run`, which docs/guide/run.md describes.
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -9,6 +10,7 @@
 
 #include "common/base/ids.hpp"
 #include "common/base/result.hpp"
+#include "common/health/check.hpp"
 
 namespace relevo::cli::run_file {
 
@@ -35,6 +37,12 @@ struct File {
 
 /// Parses a file. Errors: invalid, with every mistake and its line.
 Result<File> parse(std::string_view text, const std::string& path);
+/// Returns the parsed checks of an entry.
+[[nodiscard]] std::vector<health::Check> checks_of(const AddressGroup& group);
+/// Returns the settings that cannot work on any host. parse() accepts them, because a node may run with such a file.
+[[nodiscard]] std::vector<UserMessage> unusable_settings(const File& file);
+/// Returns the longest time that a node can need for the first result of a health check, or 0 without checks.
+[[nodiscard]] std::chrono::milliseconds longest_check_timeout(const File& file);
 /// Returns the text that parse() reads as this file. It omits the defaults.
 [[nodiscard]] std::string format(const File& file);
 /// Returns the text on which the nodes must agree. Comments, the order of entries and `key-file` do not affect it.

@@ -227,6 +227,7 @@ Result<NodeRequest> decode_request(std::string_view text) {
 
 std::string encode_report(NodeReport report) {
   for (const auto& option : request_options()) report.known_options.emplace_back(option.name);
+  report.known_options.emplace_back(check_options_feature);
   return dumped(hostd::encode(report));
 }
 

@@ -82,6 +82,9 @@ struct NodeReport {
   Names known_options{};  ///< the names of the options that the node's release reads; encode_report() adds them
 };
 
+/// This entry of NodeReport::known_options means that the node reads the options of a health check, and `at node`.
+inline constexpr const char* check_options_feature = "check_options";
+
 /// The reports by node. For a node that has not answered, the cause is the only problem.
 using NodeReports = std::map<std::string, NodeReport>;
 

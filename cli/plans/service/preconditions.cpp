@@ -7,6 +7,7 @@
 #include "cli/plans/service/status.hpp"
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/check_options.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_update.hpp"
@@ -104,6 +105,11 @@ UnitSets merged_unit_sets(const NodeReports& reports) {
 }
 
 void refuse_unknown_options(const Request& request, NodeReports& reports) {
+  // Such a node reports the check as a syntax error, which would mislead.
+  for (auto& [node, report] : reports)
+    if (!report.known_options.empty() && !is_listed(report.known_options, check_options_feature) &&
+        has_checks_of_release_0_5(request))
+      report.problems = {msg::check_options::needs_release()};
   for (auto& [node, report] : reports)
     for (const auto& option : request_options())
       // A node that has not answered lists no options, and already has a problem.

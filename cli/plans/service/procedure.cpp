@@ -304,7 +304,7 @@ class Update final : public procedure::StepMachine {
     const bool has_warned = judge_local_data(state, target->document);
     // The ports of the units are known only when they run, so such a check is added in a second pass.
     const bool needs_port =
-        request_.http.starts_with('/') && std::ranges::none_of(original_.definition.checks, &HealthCheck::is_http);
+        is_path_only(request_.http) && std::ranges::none_of(original_.definition.checks, &HealthCheck::is_http);
     if (mode_ == Mode::apply) {
       if (needs_port) http_path_ = std::exchange(request_.http, {});
       if (!has_warned || !environment_.confirm || target->change.operations.empty())

@@ -125,8 +125,13 @@ void parse_units_and_addresses(const Request& request, bool is_complete, Definit
 
 /// Also accepts the forms that `relevo service list` prints: a URL, and `tcp:ADDRESS:PORT`.
 Result<HealthCheck> parse_check(std::string text, const std::string& address) {
-  if (text.starts_with("http://") || text.starts_with("https://")) text.insert(0, "http ");
-  if (text.starts_with("tcp:")) text.replace(0, 4, "tcp ");
+  text = std::string(trim(text));
+  const auto target = health::without_options(text);
+  const auto start = text.size() - target.size();
+  if (target.starts_with("http://") || target.starts_with("https://"))
+    text.insert(start, "http ");
+  else if (target.starts_with("tcp:"))
+    text.replace(start, 4, "tcp ");
   return health::parse_check(text, address);
 }
 
@@ -147,7 +152,7 @@ void parse_checks(const Request& request, bool is_complete, const Definition& cu
     if (!check) return result.add_error(check.error().reason, option);
     // A path alone does not change where an existing check connects to.
     const auto existing = std::ranges::find_if(previous, is_of_kind);
-    checks.emplace_back(text.starts_with('/') && existing != previous.end() ? *existing : *check).argument =
+    checks.emplace_back(is_path_only(text) && existing != previous.end() ? *existing : *check).argument =
         check->argument;
   };
   replace("http", request.http, [](const HealthCheck& one) { return one.is_http(); });
@@ -249,6 +254,16 @@ Request request_of(const Definition& definition) {
   if (definition.start_timeout) request.start_timeout = timeout_text(*definition.start_timeout);
   if (definition.stop_timeout) request.stop_timeout = timeout_text(*definition.stop_timeout);
   return request;
+}
+
+bool is_path_only(std::string_view http) { return http.starts_with('/') && words(http).size() == 1; }
+
+bool has_checks_of_release_0_5(const Request& request) {
+  Names texts{"http " + request.http, "tcp " + request.tcp};
+  for (const auto* list : {&request.checks, &request.add_checks}) texts.insert(texts.end(), list->begin(), list->end());
+  return std::ranges::any_of(texts, [](const auto& text) {
+    return parse_check(text, health::loopback_address).map(health::needs_release_0_5).value_or(false);
+  });
 }
 
 Names typed_addresses(const Request& request) {

@@ -78,6 +78,10 @@ struct Definition {
 /// Returns the update that would give a service these settings.
 [[nodiscard]] Request request_of(const Definition& definition);
 
+/// Returns whether the value of --http has only a path, and so names no address and no port.
+[[nodiscard]] bool is_path_only(std::string_view http);
+/// Returns whether the request adds a check that release 0.4.0 cannot run.
+[[nodiscard]] bool has_checks_of_release_0_5(const Request& request);
 /// Returns the addresses that the request adds or keeps, as they were typed.
 [[nodiscard]] std::vector<std::string> typed_addresses(const Request& request);
 /// Returns the ports on the service's addresses to which its health checks connect.

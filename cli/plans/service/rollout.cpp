@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "cli/plans/service/status.hpp"
+#include "common/health/timing.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_update.hpp"
 #include "common/xml/tree.hpp"
@@ -58,6 +59,7 @@ bool should_retry(const Outcome& outcome, int& conflicts) {
 std::chrono::seconds transition_limit_of(const Service& service) {
   // The first term covers the addresses, the file system and the gateway check.
   auto limit = 5min + std::ssize(service.check_ids) * service.definition.start_timeout.value_or(30s);
+  for (const auto& check : service.definition.checks) limit += health::extra_start_time(check);
   for (const auto& unit : service.units) limit += unit.start_timeout + unit.stop_timeout;
   return std::chrono::ceil<std::chrono::seconds>(limit);
 }

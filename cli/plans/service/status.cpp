@@ -44,10 +44,10 @@ Names units_waiting_for_upgrade(const scheduler::ClusterState& cluster, const Se
   return units;
 }
 
-/// Unlike health::check_text(), the result always has the address and the port.
+/// Unlike health::check_text(), the result always has the address and the port, and never the options.
 std::string check_target(const HealthCheck& check) {
   const auto address = parse_ip(check.address, check.port);
-  if (!address) return health::check_text(check, "");
+  if (!address) return health::check_text(health::with_default_options(check), "");
   const auto target = check.host.empty() ? to_string(*address) : fmt::format("{}:{}", check.host, check.port);
   if (!check.is_http()) return "tcp:" + target;
   return (check.kind == HealthCheck::Kind::https ? "https://" : "http://") + target + check.argument;
@@ -155,7 +155,8 @@ std::vector<std::string> status_lines(const ServiceStatus& status) {
     lines.push_back(fmt::format("  {} runs on {}", definition.unit, join(status.unit_nodes, ", ")));
   if (const auto& mount = definition.file_system)
     lines.push_back(fmt::format("  file system: {} on {} ({})", mount->device, mount->directory, mount->type));
-  for (const auto& check : definition.checks) lines.push_back("  health check: " + check_target(check));
+  for (const auto& check : definition.checks)
+    lines.push_back("  health check: " + health::options_text(check.options) + check_target(check));
   if (!definition.gateway.empty()) lines.push_back("  gateway check: " + definition.gateway);
   if (!definition.local_files.empty()) lines.push_back("  local files: " + join(definition.local_files, ", "));
   if (const auto& data = status.local_data) {

@@ -8,6 +8,7 @@
 #include "cli/plans/service/carry_over.hpp"
 #include "cli/plans/service/ownership.hpp"
 #include "cli/plans/service/removal.hpp"
+#include "common/health/timing.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_ownership.hpp"
 #include "common/xml/tree.hpp"
@@ -349,12 +350,28 @@ class ServiceWriter {
     place_before(group_, primitive, [&](const auto& id) { return is_listed(unit_ids_, id); });
   }
 
+  [[nodiscard]] std::chrono::milliseconds start_timeout_of(const HealthCheck& check) const {
+    return wanted_.start_timeout.value_or(30s) + health::extra_start_time(check);
+  }
+
+  /// Changes only the times that differ between the two checks, so the administrator's own values remain.
+  void update_check_operations(pugi::xml_node primitive, const HealthCheck& before, const HealthCheck& after) {
+    if (start_timeout_of(before) != start_timeout_of(after)) set_timeout(primitive, "start", start_timeout_of(after));
+    const auto monitor = operation_element(primitive, "monitor");
+    if (!monitor) return;
+    if (const auto interval = health::service_timing(after).interval;
+        interval != health::service_timing(before).interval)
+      xml::set_attribute(monitor, "interval", timeout_text(interval));
+    if (health::monitor_timeout(before) != health::monitor_timeout(after))
+      set_timeout(primitive, "monitor", health::monitor_timeout(after));
+  }
+
   void write_checks() {
-    const auto start_timeout = wanted_.start_timeout.value_or(30s);
     auto missing = wanted_.checks;
     std::vector<std::size_t> unused;
     for (std::size_t i = 0; i < current_.check_ids.size(); ++i) {
-      if (!change_.request.start_timeout.empty()) set_timeout(element(current_.check_ids[i]), "start", start_timeout);
+      if (!change_.request.start_timeout.empty())
+        set_timeout(element(current_.check_ids[i]), "start", start_timeout_of(current_.definition.checks[i]));
       if (std::erase(missing, current_.definition.checks[i]) != 0)
         keep(current_.check_ids[i], {});
       else
@@ -367,11 +384,13 @@ class ServiceWriter {
         write_primitive(group_, wanted_.name + "-check", {"ocf", "relevo", "healthcheck"},
                         health::check_parameters(check),
                         {{"migration-threshold", "1"}, {"failure-timeout", group_failure_timeout}},
-                        {timeout_text(start_timeout), "20s", "20s", "5s"});
+                        {timeout_text(start_timeout_of(check)), "20s", timeout_text(health::monitor_timeout(check)),
+                         timeout_text(health::service_timing(check).interval)});
         continue;
       }
       // A check that replaces another one inherits its operations and meta attributes.
-      const auto& id = current_.check_ids[*next++];
+      const auto& id = current_.check_ids[*next];
+      update_check_operations(element(id), current_.definition.checks[*next++], check);
       set_meta(element(id), {{edit::vip::vip_check_attribute, ""}});
       keep(id, health::check_parameters(check));
     }

@@ -6,9 +6,12 @@
 #include <array>
 #include <map>
 #include <optional>
+#include <set>
 
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
+#include "common/health/timing.hpp"
+#include "common/message/codes/check_options.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/node_membership.hpp"
 #include "resmgr/cib/resource_view.hpp"
@@ -52,26 +55,45 @@ std::optional<health::Check> stored_check(const Parameters& all, const std::stri
   return script == all.end() ? std::nullopt : std::optional(health::check_from_script(script->second));
 }
 
-/// Returns the name that this check already has, or else a new one.
-std::string name_for(const health::Check& check, const Parameters& all) {
-  const auto stem = health::check_name(check);
-  for (const auto& [parameter, value] : all)
-    if (const auto name = parameter.substr(parameter.find('-') + 1);
-        parameter.starts_with("check-") && health::is_numbered_name(name, stem) && stored_check(all, name) == check)
-      return name;
-  auto name = stem;
-  for (int n = 2; all.contains("check-" + name); ++n) name = fmt::format("{}-{}", stem, n);
-  return name;
-}
+/// Chooses the names of the checks of one tracker.
+class CheckNames {
+ public:
+  /// `all` must outlive this object.
+  explicit CheckNames(const Parameters& all) : all_(all) {
+    for (const auto& [parameter, value] : all) {
+      if (!parameter.starts_with("check-")) continue;
+      const auto name = parameter.substr(parameter.find('-') + 1);
+      if (const auto check = stored_check(all, name);
+          check && health::is_numbered_name(name, health::check_name(*check)))
+        by_text_.emplace(health::check_text(*check, health::loopback_address), name);
+    }
+  }
+
+  /// Returns the name that this check already has, or else a new one, which the caller must add to the parameters.
+  std::string name_for(const health::Check& check) {
+    auto& name = by_text_[health::check_text(check, health::loopback_address)];
+    if (!name.empty()) return name;
+    const auto stem = health::check_name(check);
+    auto& number = next_numbers_.try_emplace(stem, 2).first->second;
+    name = stem;
+    while (all_.contains("check-" + name)) name = fmt::format("{}-{}", stem, number++);
+    return name;
+  }
+
+ private:
+  const Parameters& all_;
+  std::map<std::string, std::string> by_text_;
+  std::map<std::string, int> next_numbers_;  ///< by the stem of the name
+};
 
 /// Renames the checks that an earlier release has named after a text with a possible secret.
-void rename_old_checks(Parameters& all) {
+void rename_old_checks(Parameters& all, CheckNames& names) {
   for (auto& [parameter, instance] : all) {
     if (!parameter.starts_with("instance-")) continue;
     for (const auto& old_name : check_names_in(instance)) {
       const auto check = stored_check(all, old_name);
       if (!check || health::is_numbered_name(old_name, health::check_name(*check))) continue;
-      const auto name = name_for(*check, all);
+      const auto name = names.name_for(*check);
       if (!all.contains("check-" + name))
         for (const auto* prefix : check_prefixes)
           if (const auto found = all.find(prefix + old_name); found != all.end()) all[prefix + name] = found->second;
@@ -84,15 +106,15 @@ void rename_old_checks(Parameters& all) {
 
 /// Removes the parameters of the checks that no instance uses.
 void remove_unused_checks(Parameters& all) {
-  std::vector<std::string> used;
+  std::set<std::string> used;
   for (const auto& [name, value] : all)
     if (name.starts_with("instance-"))
-      for (auto& check : check_names_in(value)) used.push_back(std::move(check));
+      for (auto& check : check_names_in(value)) used.insert(std::move(check));
   std::erase_if(all, [&used](const auto& pair) {
     const auto& name = pair.first;
     const bool is_of_check =
         std::ranges::any_of(check_prefixes, [&](const char* one) { return name.starts_with(one); });
-    return is_of_check && std::find(used.begin(), used.end(), name.substr(name.find('-') + 1)) == used.end();
+    return is_of_check && !used.contains(name.substr(name.find('-') + 1));
   });
 }
 
@@ -138,6 +160,58 @@ bool has_checked_resource_with(const cib::Document& document, const Parameters& 
   });
 }
 
+/// Returns a time in the tracker's notation, such as `5` or `0.500`.
+std::string tracker_seconds(std::chrono::milliseconds time) {
+  const auto whole = time.count() / 1000, rest = time.count() % 1000;
+  return rest == 0 ? std::to_string(whole) : fmt::format("{}.{:03}", whole, rest);
+}
+
+/// Returns the value of the parameter `check-NAME`. Another text for the defaults would restart the existing trackers.
+std::string tracker_options(const health::Check& check) {
+  const auto timing = health::tracker_timing(check);
+  return fmt::format("interval={} timeout={} fall={}{} user=root", tracker_seconds(timing.interval),
+                     tracker_seconds(timing.timeout), timing.fall,
+                     timing.rise == 1 ? "" : fmt::format(" rise={}", timing.rise));
+}
+
+/// Replaces the instance of one resource in the parameters, and adds its checks.
+void write_instance(Parameters& all, CheckNames& names, const std::string& id, const std::string& addresses,
+                    const Checks& checks, CheckForm form) {
+  std::vector<std::string> weights;
+  for (const auto& given : checks) {
+    // Both forms must give the same check, also for a command such as `pidof nginx`.
+    const auto check = health::check_from_script(health::tracker_script(given));
+    const auto name = names.name_for(check);
+    for (const auto* prefix : check_prefixes) all.erase(prefix + name);
+    if (form == CheckForm::typed)
+      all[health::typed_check_prefix + name] = health::check_text(check, health::loopback_address);
+    else
+      all[health::script_prefix + name] = health::tracker_script(check);
+    all["check-" + name] = tracker_options(check);
+    weights.push_back(name + ":-10");
+  }
+  weights = without_duplicates(weights);
+  all.erase("instance-" + id);
+  if (!weights.empty())
+    all["instance-" + id] = fmt::format("checks={} checks-decide{}{}", join(weights, ","),
+                                        addresses.empty() ? "" : " addresses=", addresses);
+}
+
+/// Returns the texts of the checks of all trackers and services that release 0.4.0 cannot run.
+std::set<std::string> checks_of_release_0_5(const cib::Document& document) {
+  std::set<std::string> texts;
+  for (const auto& found : document.section("resources").select_nodes(".//primitive[@provider='relevo']/*/nvpair")) {
+    const auto name = xml::attribute_or(found.node(), "name");
+    const std::string value(xml::attribute_or(found.node(), "value"));
+    health::Check check;
+    if (name.starts_with(health::script_prefix)) check = health::check_from_script(value);
+    if (name.starts_with(health::check_parameter))
+      check = health::parse_check(value, health::loopback_address).value_or(check);
+    if (health::needs_release_0_5(check)) texts.insert(health::check_text(check, health::loopback_address));
+  }
+  return texts;
+}
+
 /// Returns the ID of the location constraint that applies the checks to a resource.
 std::string check_constraint_id(const std::string& id) { return id + "-checks"; }
 
@@ -152,8 +226,20 @@ CheckForm check_form(const cib::Document& document, bool all_members_run_0_5) {
                                                                                      : CheckForm::script;
 }
 
+Status require_supported_checks(const Checks& checks, bool all_members_run_0_5) {
+  if (all_members_run_0_5 || std::ranges::none_of(checks, health::needs_release_0_5)) return {};
+  return fail(ErrorKind::unsupported, msg::check_options::needs_release());
+}
+
+Status require_supported_checks(const cib::Document& before, const cib::Document& after, bool all_members_run_0_5) {
+  if (all_members_run_0_5 || std::ranges::includes(checks_of_release_0_5(before), checks_of_release_0_5(after)))
+    return {};
+  return fail(ErrorKind::unsupported, msg::check_options::needs_release());
+}
+
 std::string check_display_name(const health::Check& check, const std::string& default_address) {
-  return check.kind == health::Check::Kind::command ? check.argument : health::check_text(check, default_address);
+  const bool is_plain_command = check.kind == health::Check::Kind::command && !health::needs_release_0_5(check);
+  return is_plain_command ? check.argument : health::check_text(check, default_address);
 }
 
 Checks checks_of(const cib::Document& document, const std::string& id) {
@@ -277,30 +363,19 @@ void remove_imported_instance(Draft& draft, const std::string& id) {
 }
 
 void set_checks(Draft& draft, const std::string& id, const Checks& checks, CheckForm form) {
+  set_all_checks(draft, {{id, checks}}, form);
+}
+
+void set_all_checks(Draft& draft, const std::map<std::string, Checks>& by_resource, CheckForm form) {
+  if (by_resource.empty()) return;
   auto all = parameters_of(draft.document(), vip_score::vip_check_tracker);
-  rename_old_checks(all);
-  std::vector<std::string> weights;
-  for (const auto& given : checks) {
-    // Both forms must give the same check, also for a command such as `pidof nginx`.
-    const auto check = health::check_from_script(health::tracker_script(given));
-    const auto name = name_for(check, all);
-    for (const auto* prefix : check_prefixes) all.erase(prefix + name);
-    if (form == CheckForm::typed)
-      all[health::typed_check_prefix + name] = health::check_text(check, health::loopback_address);
-    else
-      all[health::script_prefix + name] = health::tracker_script(check);
-    all["check-" + name] =
-        fmt::format("interval=1 timeout=5 fall={} user=root", health::type_of(check).tracker_failures);
-    weights.push_back(name + ":-10");
+  CheckNames names(all);
+  rename_old_checks(all, names);
+  for (const auto& [id, checks] : by_resource) {
+    write_instance(all, names, id, addresses_of(draft.document(), id), checks, form);
+    if (checks.empty()) remove_by_id(draft.section("constraints"), check_constraint_id(id));
   }
-  weights = without_duplicates(weights);
-  all.erase("instance-" + id);
-  const auto addresses = addresses_of(draft.document(), id);
-  if (!weights.empty())
-    all["instance-" + id] = fmt::format("checks={} checks-decide{}{}", join(weights, ","),
-                                        addresses.empty() ? "" : " addresses=", addresses);
   remove_unused_checks(all);
-  if (weights.empty()) remove_by_id(draft.section("constraints"), check_constraint_id(id));
   if (all.empty()) return remove_by_id(draft.section("resources"), clone_of(vip_score::vip_check_tracker));
   const auto tracker = set_tracker(draft, vip_score::vip_check_tracker, {{"", {all.begin(), all.end()}}});
   // The checks must run wherever one of their addresses may run.

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -22,7 +23,13 @@ enum class CheckForm : std::uint8_t {
 /// Returns the form for new checks. The release of an offline node is unknown, so it also prevents the typed form.
 [[nodiscard]] CheckForm check_form(const cib::Document& document, bool all_members_run_0_5);
 
-/// Returns the text of a check for the status. A command is shown without the word `command`.
+/// Fails with `unsupported` if a member of the cluster cannot run one of the checks.
+[[nodiscard]] Status require_supported_checks(const Checks& checks, bool all_members_run_0_5);
+/// The same for the checks of virtual IPs and services that a change of the configuration adds.
+[[nodiscard]] Status require_supported_checks(const cib::Document& before, const cib::Document& after,
+                                              bool all_members_run_0_5);
+
+/// Returns the text of a check for the status. A command that has no options is shown without the word `command`.
 [[nodiscard]] std::string check_display_name(const health::Check& check,
                                              const std::string& default_address = health::loopback_address);
 
@@ -53,6 +60,8 @@ void detach_imported_address(Draft& draft, const std::string& instance, const st
 void remove_imported_instance(Draft& draft, const std::string& id);
 /// Replaces the health checks of a primitive or group. An empty list removes the checks and their location rule.
 void set_checks(Draft& draft, const std::string& id, const Checks& checks, CheckForm form = CheckForm::script);
+/// Does the same for several resources. It rewrites the tracker only once, which matters with hundreds of addresses.
+void set_all_checks(Draft& draft, const std::map<std::string, Checks>& by_resource, CheckForm form);
 /// Returns whether the resource has the rule of add_check_constraint().
 [[nodiscard]] bool has_check_constraint(const cib::Document& document, const std::string& id);
 /// Adds the location rule that places the resource by the results of its checks.

@@ -16,6 +16,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (tracker_script(check_from_script(text)) != text) std::abort();
   if (const auto check = parse_check(text, loopback_address))
     if (check->is_http() && check_text(*check, loopback_address).find('\n') != std::string::npos) std::abort();
+  if (const auto check = parse_check(text, loopback_address))
+    if (parse_options(options_text(check->options)).value_or(Options()) != check->options) std::abort();
   if (relevo::model::replace_check_names(text, [](std::string_view name) { return std::string(name); }) != text)
     std::abort();
   (void)relevo::model::line_without_check_secrets(relevo::model::without_check_secrets(script_prefix, text));

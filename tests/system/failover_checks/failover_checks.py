@@ -1,6 +1,6 @@
 """The health checks of virtual IPs and services with Debian's nginx, and the ports of a service behind real firewalls.
 
-usage: failover_checks.py kinds|firewalls|package_upgrade|secrets|address_of_service
+usage: failover_checks.py kinds|firewalls|package_upgrade|secrets|address_of_service|options
 """
 import json
 import re
@@ -141,6 +141,26 @@ def address_of_service(lab: Lab) -> None:
            "'none' removes only the checks that 'vip check' has set")
 
 
+def options(lab: Lab) -> None:
+    """nginx answers 403 for a directory without an index, and 404 once that directory is gone."""
+    check = "interval=1s timeout=10s fall=2 rise=2 status=403 http /private/ at node"
+    for node in lab.nodes():
+        shell(lab, node, "mkdir /var/www/html/private")
+    expect(check in shell(lab, "nodo1", f"relevo vip check {VIP} {check}"), "'vip check' accepts the options without quotes")
+    shell(lab, "nodo1", f"relevo vip check {VIP} none")
+    said = shell(lab, "nodo1", f"relevo service add nginx --vip {VIP} --check '{check}'")
+    expect(service_checks(lab) == [check] and re.search("trial.* passed|passed.* trial", said, re.IGNORECASE) is not None,
+           f"the service and its trial start pass the check: {said}")
+    shell(lab, "nodo1", "relevo export | relevo apply - --check")
+    active = page(lab)
+    shell(lab, active, "rmdir /var/www/html/private")
+    wait_until("the failed check moves the service", lambda: page(lab) not in ("", active), 60)
+    wait_until("the log has the reason", lambda: "HTTP status 404" in shell(lab, active, "journalctl -u relevo-resmgrd"), 60)
+    wait_idle(lab, "nodo1")
+    shell(lab, "nodo1", "relevo service update nginx --check 'interval=2s tcp 80 at node'")
+    expect('interval="2s"' in shell(lab, "nodo1", "cibadmin -Q -o resources") and bool(page(lab)), "an update changes the interval of the monitor")
+
+
 def firewalls(lab: Lab) -> None:
     def problems() -> list[Any]:
         report = json.loads(lab.sh("nodo1", "relevo", "doctor", "--json", "--only", "takeover.firewall", check=False))
@@ -174,7 +194,7 @@ def firewalls(lab: Lab) -> None:
 
 
 def test() -> None:
-    scenario = {one.__name__: one for one in (kinds, firewalls, package_upgrade, secrets, address_of_service)}[sys.argv[1]]
+    scenario = {one.__name__: one for one in (kinds, firewalls, package_upgrade, secrets, address_of_service, options)}[sys.argv[1]]
     need_program("/lib/systemd/systemd", "systemd")
     for program in ("nginx", "curl", *(("firewalld", "ufw") if scenario is firewalls else ("openssl",))):
         need_program(program, program)

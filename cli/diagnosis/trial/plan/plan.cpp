@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "cli/plans/service/configuration.hpp"
+#include "common/health/check.hpp"
 #include "common/message/codes/trial.hpp"
 #include "resmgr/edit/resource_address.hpp"
 #include "resmgr/model/service_units.hpp"
@@ -26,6 +27,14 @@ Subject subject_of(const ClusterState& cluster, const service::Service& service)
   return subject;
 }
 
+/// One pass of a check proves the start. Further passes at a long interval could exceed the time limit of the trial.
+std::string without_rise(const std::string& text) {
+  auto options = health::parse_options(text);
+  if (!options || options->rise == 0) return text;
+  options->rise = 0;
+  return health::options_text(*options).append(health::without_options(text));
+}
+
 Step step_of(const ClusterState& cluster, ResourceIndex index, scheduler::NodeIndex node, const ResourceCheck& check) {
   Step step{check.id,         {},
             check.provider,   check.type,
@@ -36,6 +45,8 @@ Step step_of(const ClusterState& cluster, ResourceIndex index, scheduler::NodeIn
     step.units = model::unit_members(check.type, check.parameter(model::units_variable));
   else
     step.parameters = scheduler::agent_variables(cluster, scheduler::instance_on(cluster, index, node), node, "start");
+  if (const auto text = step.parameters.find(health::check_parameter); text != step.parameters.end())
+    text->second = without_rise(text->second);
   return step;
 }
 

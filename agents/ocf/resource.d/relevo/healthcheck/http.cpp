@@ -5,6 +5,7 @@
 #include <csignal>
 
 #include "agents/ocf/resource.d/relevo/healthcheck/stream.hpp"
+#include "common/base/text.hpp"
 #include "common/message/codes/health_check.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/net/tcp_probe.hpp"
@@ -39,7 +40,8 @@ Status request_status(const health::Check& check, const Address& target, int soc
   }
   const auto status = response.substr(status_offset, status_length);
   if (!response.starts_with("HTTP/1.") || status.find_first_not_of("0123456789") != std::string::npos) return failure();
-  return status[0] == '2' || status[0] == '3' ? Status{} : fail(msg::service::http_status(url, status));
+  return check.options.accepts_status(parse_uint(status).value_or(0)) ? Status{}
+                                                                      : fail(msg::service::http_status(url, status));
 }
 
 }  // namespace

@@ -7,7 +7,7 @@
 
 namespace relevo::agents {
 
-/// Sends a GET request to `target`, and succeeds if the status is 2xx or 3xx. Blocks for at most `limit`.
+/// Sends a GET request to `target`, and succeeds if the check accepts the status. Blocks for at most `limit`.
 Status probe_http(const health::Check& check, const Address& target, Duration limit);
 
 }  // namespace relevo::agents

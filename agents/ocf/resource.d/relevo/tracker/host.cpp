@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <ctime>
 #include <filesystem>
 
@@ -55,9 +56,13 @@ io::ChildSpec check_process_for(const Check& check) {
   if (check.agent_check.empty()) return shell_process_for(check.script, check.user);
   std::error_code error;
   // Every user can read the arguments of a process, so the text of the check is in the environment.
-  return {fs::read_symlink("/proc/self/exe", error).replace_filename("healthcheck").string(),
-          {check_once_argument},
-          {{fmt::format("OCF_RESKEY_{}", health::check_parameter), check.agent_check}}};
+  io::ChildSpec spec{fs::read_symlink("/proc/self/exe", error).replace_filename("healthcheck").string(),
+                     {check_once_argument},
+                     {{fmt::format("OCF_RESKEY_{}", health::check_parameter), check.agent_check}}};
+  // The agent needs these to find the address of this node.
+  for (const char* name : {"RELEVO_ROOT", "OCF_RESKEY_CRM_meta_on_node", "OCF_RESKEY_CRM_meta_on_node_uuid"})
+    if (const char* value = std::getenv(name)) spec.environment[name] = value;
+  return spec;
 }
 
 void sleep_for(std::chrono::milliseconds duration) {

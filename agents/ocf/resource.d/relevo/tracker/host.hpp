@@ -28,7 +28,7 @@ using CreationTime = std::uint64_t;
 /// Returns the built-in check that is equivalent to `script`, or nothing if the script must be run.
 /// On a host without systemd, a `systemctl` command is run as a script, because the host may have a substitute for it.
 [[nodiscard]] std::optional<BuiltinCheck> builtin_check_for(const std::string& script);
-/// Returns the child process for a check that is not built in: a shell, or ocf:relevo:healthcheck for HTTP and HTTPS.
+/// Returns the child process for a check that is not built in: a shell, or else ocf:relevo:healthcheck.
 [[nodiscard]] io::ChildSpec check_process_for(const Check& check);
 
 /// The role of a keepalived process: VRRP, possibly with other functions, or only load balancing (`--check`).

@@ -163,3 +163,35 @@ TEST_CASE("vip: the status shows how the priority of each node is calculated", "
                                           "10.0.0.1           nodo1, for 60 s", "10.0.0.1           nodo1, for 60 s",
                                           gap + "health checks: process nginx"});
 }
+
+TEST_CASE("vip: the tracker gets the options of a check from both stored forms", "[vip]") {
+  const std::vector<std::string> texts{"interval=1500ms timeout=15s fall=4 rise=3 command slow", "fall=1 process nginx",
+                                       "timeout=9s status=401 http /", "tcp 53 at node"};
+  const auto form = GENERATE(edit::vip::CheckForm::script, edit::vip::CheckForm::typed);
+  const auto document = with_checks(two_nodes(), "a", texts, form);
+  CHECK(edit::vip::checks_of(document, "a") == parsed_checks(texts));
+  const auto checks = agents::tracker::read_rules(tracker_parameters(document)).value().checks;
+  const auto& command = checks.at("command");
+  CHECK(std::tie(command.script, command.interval, command.timeout, command.fall, command.rise) ==
+        std::tuple("slow", 1500ms, 15s, 4U, 3U));
+  CHECK(checks.at("process-nginx").script == "pidof nginx");
+  CHECK(checks.at("http").agent_check == texts[2]);
+  CHECK(checks.at("http").timeout > 9s);
+  CHECK(checks.at("tcp-53-at-node").agent_check == texts[3]);
+}
+
+TEST_CASE("vip: a check without options has the parameters of release 0.4.0", "[vip]") {
+  CHECK(tracker_parameters(with_checks(two_nodes(), "a", {"http /"})).at("check-http") ==
+        "interval=1 timeout=5 fall=2 user=root");
+}
+
+TEST_CASE("vip: a new check with options is refused while a member runs release 0.4.0", "[vip]") {
+  const auto form = GENERATE(edit::vip::CheckForm::script, edit::vip::CheckForm::typed);
+  const auto plain = with_checks(two_nodes(), "a", {"http /"}, form);
+  const auto with_option = with_checks(plain, "b", {"fall=3 http /"}, form);
+  CHECK(edit::vip::require_supported_checks(two_nodes(), plain, false));
+  CHECK_FALSE(edit::vip::require_supported_checks(plain, with_option, false));
+  CHECK(edit::vip::require_supported_checks(plain, with_option, true));
+  CHECK(edit::vip::require_supported_checks(with_option, with_option, false));
+  CHECK_FALSE(edit::vip::require_supported_checks(parsed_checks({"tcp 1 at node"}), false));
+}

@@ -60,6 +60,24 @@ TEST_CASE("a mistake in the file of 'relevo run' is reported with its cause") {
   CHECK_THAT(file.error().reason.text(), Catch::Contains(cause) && Catch::Contains("run.yaml"));
 }
 
+TEST_CASE("the first CIB of 'relevo run' has the options of a check, and the masked file has no secret of it") {
+  const auto file =
+      file_with(two_nodes, R"([{address: 10.0.0.9, checks: ["timeout=15 command a\nb sesame", "tcp 80 at node"]}])")
+          .value();
+  CHECK(parse(format(file), "").value() == file);
+  CHECK(longest_check_timeout(file) == 15s);
+  const auto document = first_cib(file, FirstCib::with_addresses, in_subnet, {}).value();
+  CHECK(edit::vip::checks_of(document, "address-10.0.0.9") == checks_of(file.groups.front()));
+  CHECK(model::without_check_secrets("relevo-run-file", shared_text(file)).find("sesame") == std::string::npos);
+}
+
+TEST_CASE("a file of 'relevo run' with settings that cannot work is read, and those settings are named") {
+  const auto long_command = fmt::format("[{{address: 10.0.0.9, checks: command {}}}]", std::string(200'000, 'x'));
+  CHECK(unusable_settings(file_with(two_nodes, long_command.c_str()).value()).size() == 1);
+  CHECK(unusable_settings(file_with(two_nodes, "['fe80::1/64']").value()).size() == 1);
+  CHECK(unusable_settings(file_with(two_nodes, "[{address: 'fe80::1/64', nic: eth0}, 'fd00::1']").value()).empty());
+}
+
 TEST_CASE("neither an error nor the masked file of 'relevo run' shows the secret of a check") {
   for (const auto* check : {"http http://user:sesame@localhost/", "http http://10.0.0.9/?key=sesame"})
     CHECK(file_with(two_nodes, fmt::format("[{{address: 10.0.0.9, checks: '{}'}}]", check).c_str())

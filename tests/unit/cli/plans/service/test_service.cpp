@@ -471,6 +471,36 @@ TEST_CASE("The requests and reports of a service have the form of release 0.4.0"
   CHECK(reports.at("n2").problems.back().is(msg::service_update::option_unknown_to_node));
 }
 
+TEST_CASE("The operations of a service's check follow its options") {
+  auto document = cluster_with_address();
+  const auto times = [&] {
+    const auto check = resource_element(document, "nginx-check");
+    const auto monitor = operation_element(check, "monitor");
+    return fmt::format("{} {} {}", xml::attribute_or(monitor, "interval"), xml::attribute_or(monitor, "timeout"),
+                       xml::attribute_or(operation_element(check, "start"), "timeout"));
+  };
+  add_to(document,
+         {.unit = "nginx", .vip = "192.0.2.20", .checks = {"interval=2 timeout=40 rise=2 tcp:192.0.2.20:80"}});
+  CHECK(times() == "2s 51s 112s");
+  CHECK(request_of(find_service(document, "nginx")->definition).checks ==
+        Names{"interval=2s timeout=40s rise=2 tcp 80"});
+  add_to(document, {.service = "nginx", .checks = {"timeout=10 tcp 80"}});
+  CHECK(times() == "5s 43s 40s");
+  add_to(document, {.service = "nginx", .checks = {"http /"}});
+  CHECK(times() == "5s 20s 30s");
+  add_to(document, {.service = "nginx", .http = "/health at node"});
+  CHECK(request_of(find_service(document, "nginx")->definition).checks == Names{"http /health at node"});
+}
+
+TEST_CASE("A check with options is refused for a node of release 0.4.0") {
+  auto reports = decode_reports(answer_with({{"status", 200}, {"text", "{}"}}), {"n1", "n2"});
+  refuse_unknown_options({.checks = {"http /"}}, reports);
+  CHECK(reported_problems(reports).empty());
+  refuse_unknown_options({.add_checks = {"fall=1 http /"}}, reports);
+  CHECK(reports.at("n1").problems.empty());
+  CHECK_THAT(reports.at("n2").problems.at(0).text(), Catch::Contains("0.4.0"));
+}
+
 TEST_CASE("A node refuses a service request that it cannot perform as it was meant") {
   CHECK(!decode_request(GENERATE(R"({"action":"prepare","node_units":[{"copy":"stop","members":["*.service"]}]})",
                                  R"({"action":"prepare","node_units":[{"copy":"new","members":["a.service"]}]})",
