@@ -7,6 +7,7 @@
 #include "cli/compat/pacemaker/option_value.hpp"
 #include "cli/compat/pacemaker/programs.hpp"
 #include "cli/compat/pacemaker/tools.hpp"
+#include "cli/session/cib_input.hpp"
 #include "cli/session/session.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/pacemaker_exit.hpp"
@@ -112,6 +113,30 @@ int update_transient(const Arguments& arguments) {
   return exit_ok;
 }
 
+/// Implements --from-stdin, which only ocf:relevo:tracker uses. Each entry ends with a null character. `NAME=VALUE`
+/// sets an attribute of this node, and `NAME` deletes it.
+int update_from_stdin(const Arguments& arguments) {
+  constexpr std::size_t max_input_size = 16U << 20;
+  const auto input = session::read_input("-", max_input_size);
+  if (!input) return report("attrd_updater", input.error());
+  auto session = session::Session::open_for_tool(arguments.value("root"));
+  if (!session) return report("attrd_updater", session.error());
+  const auto node = cib_admin::node_name(*session, "");
+  int code = exit_ok;
+  auto entries = split(*input, '\0');
+  std::erase(entries, "");
+  for (const auto& entry : entries) {
+    // A plan after each entry would slow down the following ones, so only the last entry starts one at once.
+    const auto delay = &entry == &entries.back() ? 0ms : 1000ms;
+    const auto sign = entry.find('=');
+    const auto value = sign == std::string::npos ? std::nullopt : std::optional(entry.substr(sign + 1));
+    // An attribute that the cluster refuses must not hold back the others.
+    if (const auto done = session->set_transient(node, entry.substr(0, sign), value, delay); !done)
+      code = report("attrd_updater", done.error());
+  }
+  return code;
+}
+
 /// Implements --refresh and --update-delay. The CIB always has the current values, and each update has its own delay.
 int warn_of_attrd_command(const Arguments& arguments) {
   print_warning(msg::tool_option::no_effect(arguments.has("update-delay") ? "--update-delay" : "--refresh"));
@@ -129,6 +154,7 @@ constexpr tool::ToolCommand attrd_commands[] = {
      "name pattern node delay private utilization wait lifetime",
      update_transient},
     {{"-Y, --update-delay", ""}, "name pattern delay", warn_of_attrd_command},
+    {{"--from-stdin", ""}, "", update_from_stdin},
     {{"-R, --refresh", ""}, "", warn_of_attrd_command}};
 
 constexpr Option attrd_options[] = {

@@ -1,1 +1,1 @@
-relevo_test(tracker SOURCES test_tracker.cpp DEPS relevo_agents_tracker)
+relevo_test(tracker SOURCES test_answer_schedule.cpp test_tracker.cpp DEPS relevo_agents_tracker)

@@ -1,4 +1,4 @@
-// The I/O of the tracker process: it runs checks, writes node attributes with attrd_updater, and runs notify scripts.
+// The I/O of the tracker process: it runs checks, writes node attributes, and runs notify scripts.
 // ScoreCalculator computes the scores, and NotifyState selects the events.
 #include "agents/ocf/resource.d/relevo/tracker/tracker_process.hpp"
 
@@ -21,19 +21,10 @@ namespace relevo::agents::tracker {
 namespace {
 
 /// A node that leaves the cluster loses its transient attributes, and the tracker is not notified. All attributes are
-/// therefore published again every `republish_interval`. A failed update is repeated after `retry_delay`.
-constexpr Duration republish_interval = std::chrono::seconds(60), retry_delay = std::chrono::seconds(1);
+/// therefore published again every `republish_interval`.
+constexpr Duration republish_interval = std::chrono::seconds(60);
 constexpr Duration notify_timeout = std::chrono::minutes(10);
 constexpr Duration kill_grace_period = std::chrono::seconds(2), reasons_delay = std::chrono::seconds(1);
-/// Each update of an attribute makes the cluster plan again, so an answer that keeps changing is published rarely.
-constexpr Duration changed_answer_delay = std::chrono::seconds(15);
-constexpr Duration update_timeout = std::chrono::seconds(20);
-
-const std::map<std::string, std::string>& environment() {
-  static const std::map<std::string, std::string> all = {
-      {"PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"}, {"HOME", "/"}, {"LC_ALL", "C.UTF-8"}};
-  return all;
-}
 
 /// Keys that share a map or a file with instance names. No instance name begins with a dot.
 constexpr const char* run_id_key = ".";
@@ -109,6 +100,7 @@ TrackerProcess::TrackerProcess(io::Loop& loop, Rules rules, Environment env)
       mail_(rules.mail),
       calculator_(rules, is_new_run(env), previous_scores(env)),
       env_(std::move(env)),
+      attributes_(loop, env_.attrd_updater),
       timer_(loop),
       republish_timer_(loop),
       reasons_timer_(loop),
@@ -128,7 +120,7 @@ void TrackerProcess::delete_stale_attributes() {
   for (const auto& name : previously_published(env_))
     if (!name.empty() && !name.starts_with(run_id_key) &&
         std::none_of(all.begin(), all.end(), [&](const auto& one) { return one.name == name; }))
-      update_attribute(vip_score::attribute_of(name), std::nullopt);
+      attributes_.set(vip_score::attribute_of(name), std::nullopt);
   create_tracked_files(is_new_run(env_));
   std::string names = run_id_key + env_.run_id + "\n";
   for (const auto& instance : all) names += instance.name + "\n";
@@ -225,26 +217,17 @@ std::optional<model::CheckAnswers> TrackerProcess::current_answers() const {
   return answers;
 }
 
-/// Like the reasons, the answers are published after a delay, so that their update does not delay a failover.
 void TrackerProcess::schedule_answers() {
-  const auto answers = current_answers();
-  if (!answers || answers == published_answers_) return;
-  const bool has_same_checks =
-      published_answers_ && std::ranges::equal(*answers, *published_answers_,
-                                               [](const auto& a, const auto& b) { return a.first == b.first; });
-  const auto due = loop_.now() + (has_same_checks ? changed_answer_delay : reasons_delay);
-  if (answers_due_ && *answers_due_ <= due) return;
-  answers_due_ = due;
-  answers_timer_.at(due, [this] {
-    answers_due_.reset();
-    const auto latest = current_answers();
-    if (latest && std::exchange(published_answers_, latest) != latest)
-      publish_answers(model::check_answers_text(*latest));
-  });
+  if (const auto answers = current_answers()) answers_.observe(*answers, loop_.now());
+  if (const auto due = answers_.due())
+    answers_timer_.at(*due, [this] {
+      publish_answers(model::check_answers_text(answers_.take(loop_.now())));
+      schedule_answers();
+    });
 }
 
 void TrackerProcess::publish_answers(std::string text) {
-  update_attribute(std::string(model::check_answers_prefix) + env_.name, std::move(text));
+  attributes_.set(std::string(model::check_answers_prefix) + env_.name, std::move(text));
 }
 
 /// The addresses come from the kernel, so it does not matter which program added them. An instance without addresses
@@ -281,7 +264,7 @@ void TrackerProcess::step() {
   };
   const auto changes = calculator_.changes(loop_.now(), is_held);
   for (const auto& [instance, score] : changes)
-    update_attribute(vip_score::attribute_of(instance), score ? std::optional(std::to_string(*score)) : std::nullopt);
+    attributes_.set(vip_score::attribute_of(instance), score ? std::optional(std::to_string(*score)) : std::nullopt);
   if (!changes.empty()) save_scores();
   // The reasons are only for display. They are published later, so that their update does not delay a failover.
   const auto now = loop_.wall().seconds;
@@ -291,8 +274,8 @@ void TrackerProcess::step() {
       published_reasons_ = calculator_.reasons(now);
       auto shown = *published_reasons_;
       if (env_.name == vip_score::vip_check_tracker) replace_secret_names(calculator_, shown);
-      update_attribute(vip_score::reasons_of(env_.name),
-                       shown.empty() ? std::nullopt : std::optional(vip_score::to_text(shown)));
+      attributes_.set(vip_score::reasons_of(env_.name),
+                      shown.empty() ? std::nullopt : std::optional(vip_score::to_text(shown)));
     });
   schedule_answers();
   report_state_changes();
@@ -318,45 +301,10 @@ void TrackerProcess::schedule_republish() {
   republish_timer_.after(republish_interval, [this] {
     calculator_.reset_published();
     published_reasons_.reset();
-    // A lost attribute already means that no check fails, so a healthy node saves that update.
-    if (published_answers_ && !published_answers_->empty()) published_answers_.reset();
+    answers_.repeat();
     are_addresses_current_ = false;
     on_watch_event();  // inotify does not report a file system that is mounted over a watched directory
     schedule_republish();
-  });
-}
-
-void TrackerProcess::update_attribute(const std::string& name, std::optional<std::string> value) {
-  updates_[name].value = std::move(value);
-  update_attribute(name);
-}
-
-/// Runs at most one attrd_updater for each attribute, so that an older value cannot overwrite a newer one.
-void TrackerProcess::update_attribute(const std::string& name) {
-  auto& update = updates_[name];
-  if (update.child) {
-    update.is_pending = true;
-    return;
-  }
-  io::ChildSpec spec;
-  spec.program = env_.attrd_updater;
-  spec.arguments = {"--name", name};
-  if (update.value)
-    spec.arguments.insert(spec.arguments.end(), {"--update", *update.value});
-  else
-    spec.arguments.emplace_back("--delete");
-  spec.environment = environment();
-  if (const char* root = std::getenv("RELEVO_ROOT")) spec.environment["RELEVO_ROOT"] = root;
-  spec.timeout = update_timeout;
-  update.child = io::Child::run(loop_, spec, [this, name](const io::ChildResult& result) {
-    auto& done = updates_[name];
-    destroy_later(done.child);
-    const bool succeeded = result.exit_code == 0;
-    if (succeeded && !std::exchange(done.is_pending, false)) return;
-    if (succeeded) return update_attribute(name);
-    // The update fails during a membership change, and before the cluster is ready.
-    auto timer = std::make_shared<io::Timer>(loop_);
-    timer->after(retry_delay, [this, name, timer] { update_attribute(name); });
   });
 }
 

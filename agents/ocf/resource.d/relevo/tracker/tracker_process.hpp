@@ -9,9 +9,11 @@
 #include <string>
 
 #include "agents/ocf/resource.d/relevo/tracker/async_check.hpp"
+#include "agents/ocf/resource.d/relevo/tracker/attribute_writer.hpp"
 #include "agents/ocf/resource.d/relevo/tracker/host.hpp"
 #include "agents/ocf/resource.d/relevo/tracker/notify_fifos.hpp"
 #include "agents/ocf/resource.d/relevo/tracker/watcher.hpp"
+#include "agents/tracker/answer_schedule.hpp"
 #include "agents/tracker/notify_events.hpp"
 #include "agents/tracker/score_calculator.hpp"
 #include "common/io/child.hpp"
@@ -40,13 +42,6 @@ class TrackerProcess {
   void shut_down(bool is_stopped, std::function<void()> done);
 
  private:
-  /// The update of one node attribute. A newer value waits until the running update has finished.
-  struct AttributeUpdate {
-    std::unique_ptr<io::Child> child;  ///< the running attrd_updater
-    std::optional<std::string> value;  ///< the newest value; empty to delete the attribute
-    bool is_pending = false;           ///< `value` was set after `child` started
-  };
-
   void delete_stale_attributes();
   void create_tracked_files(bool is_new_run);
   /// Returns when the instance's newest address was added. Returns nothing unless all its addresses are on this node.
@@ -65,9 +60,6 @@ class TrackerProcess {
   [[nodiscard]] std::optional<model::CheckAnswers> current_answers() const;
   void schedule_answers();
   void publish_answers(std::string text);
-  /// Sets a node attribute of this node, or deletes it if `value` is empty.
-  void update_attribute(const std::string& name, std::optional<std::string> value);
-  void update_attribute(const std::string& name);
   [[nodiscard]] bool has_any_notifications() const;
   void report_state_changes();
   void notify(const Instance& instance, const std::vector<std::string>& events);
@@ -80,6 +72,7 @@ class TrackerProcess {
   Mail mail_;
   ScoreCalculator calculator_;
   Environment env_;
+  AttributeWriter attributes_;
   io::Timer timer_, republish_timer_,
       reasons_timer_;  ///< for the next step, the periodic repeat, and the update of the reasons
   std::optional<vip_score::AllReasons> published_reasons_;           ///< the reasons that were last published
@@ -87,11 +80,9 @@ class TrackerProcess {
   std::map<std::string, std::unique_ptr<io::Child>> running_;        ///< running check scripts, by check
   std::map<std::string, std::unique_ptr<AsyncCheck>> async_checks_;  ///< connection and unit checks, by check
   std::map<std::string, std::string> processes_;                     ///< the last matching process, by check
-  std::map<std::string, AttributeUpdate> updates_;                   ///< by attribute name
 
-  std::map<std::string, std::string> last_failures_;      ///< the answer of the last failed run, by check
-  std::optional<model::CheckAnswers> published_answers_;  ///< empty while the attribute says that results are pending
-  std::optional<Instant> answers_due_;                    ///< when `answers_timer_` expires
+  std::map<std::string, std::string> last_failures_;  ///< the answer of the last failed run, by check
+  AnswerSchedule answers_;
   io::Timer answers_timer_{loop_};
 
   std::map<std::string, CreationTime> addresses_;  ///< the last result of local_addresses()
