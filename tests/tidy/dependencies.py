@@ -202,7 +202,8 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/commands/mon": SHARED,
     "cli/commands/quorum": SHARED,
     "cli/commands/report": SHARED,
-    "cli/commands/run": [*SHARED, "cli/plans/run", "membership/seal"],  # checks key files
+    "cli/commands/run": [*SHARED, "cli/plans/run", "membership/seal",  # checks key files
+                         "agents/tracker"],  # knows which checks need no program
     "cli/commands/secret": SHARED,
     "cli/commands/service": SHARED,
     "cli/commands/update": [*SHARED, "cli/plans/update", "cli/hostd/core"],

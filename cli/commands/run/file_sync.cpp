@@ -7,6 +7,7 @@
 #include "cli/admin/cluster/new_cluster.hpp"
 #include "cli/admin/node/node_list.hpp"
 #include "cli/commands/run/address_probe.hpp"
+#include "cli/commands/run/host_warnings.hpp"
 #include "cli/plans/run/agreement.hpp"
 #include "cli/plans/run/configuration.hpp"
 #include "cli/session/address_conflicts.hpp"
@@ -40,6 +41,7 @@ FileSync::FileSync(io::Root root, std::optional<run_file::File> file) : root_(st
 void FileSync::propose(run_file::File file) {
   for (const auto& warning : run_file::address_warnings(file, session::local_host_facts()))
     log::write(Level::warning, warning);
+  for (const auto& warning : host_warnings(file)) log::write(Level::warning, warning);
   digest_ = run_file::digest_of(run_file::shared_text(file));
   file_ = std::move(file);
   was_reloaded_ = true;

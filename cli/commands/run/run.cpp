@@ -169,6 +169,9 @@ int run_in_foreground(const Arguments& args) {
   if (path.empty()) return print_usage_error(msg::run::config_required());
   if (args.has("check")) {
     const auto checked = read_input(path);
+    if (const auto unusable = checked ? run_file::unusable_settings(checked->file) : std::vector<UserMessage>();
+        !unusable.empty())
+      return print_error({join_messages(unusable, "\n"), ErrorKind::invalid});
     if (checked) print_line(msg::run::file_valid(path).text());
     return checked ? exit_ok : print_error(checked.error());
   }

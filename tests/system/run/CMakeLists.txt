@@ -4,3 +4,8 @@ foreach(scenario failover reloads node_changes mistakes ipv6 other_key foreign_h
   set_tests_properties(system.run.${scenario} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 400 LABELS system
     ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
 endforeach()
+foreach(scenario check_options host_warnings many_checks)
+  add_test(NAME system.run.${scenario} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/checks.py ${scenario})
+  set_tests_properties(system.run.${scenario} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 400 LABELS system
+    ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
+endforeach()

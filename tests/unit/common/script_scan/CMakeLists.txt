@@ -1,1 +1,1 @@
-relevo_test(script_scan SOURCES test_scan.cpp DEPS relevo_common_script_scan)
+relevo_test(script_scan SOURCES test_programs.cpp test_scan.cpp DEPS relevo_common_script_scan)
