@@ -493,7 +493,9 @@ TEST_CASE("The operations of a service's check follow its options") {
 }
 
 TEST_CASE("A check with options is refused for a node of release 0.4.0") {
-  auto reports = decode_reports(answer_with({{"status", 200}, {"text", "{}"}}), {"n1", "n2"});
+  auto old_report = nlohmann::json::parse(encode_report({}));
+  old_report.erase("options");
+  auto reports = decode_reports(answer_with({{"status", 200}, {"text", old_report.dump()}}), {"n1", "n2"});
   refuse_unknown_options({.checks = {"http /"}}, reports);
   CHECK(reported_problems(reports).empty());
   refuse_unknown_options({.add_checks = {"fall=1 http /"}}, reports);
