@@ -201,6 +201,8 @@ std::optional<BuiltinCheck> parse_local_check(const Words& args) {
     out.match = options.ends_with("-x") ? BuiltinCheck::Match::whole_pattern : BuiltinCheck::Match::pattern;
     if (program == "pgrep" && (options.empty() || options == "-x")) return out;
     if (program == "pkill" && (options == "-0" || options == "-0 -x")) return out;
+    out.match = BuiltinCheck::Match::line_pattern;
+    if (program == "pgrep" && options == "-f") return out;
   }
   out.kind = BuiltinCheck::Kind::file;
   out.is_negated = args.size() == 4 && args[1] == "!";
@@ -266,6 +268,11 @@ bool matches_process(const BuiltinCheck& builtin, const std::string& comm, const
     return std::search(comm.begin(), comm.end(), wanted.begin(), wanted.end(), matches_character) != comm.end();
   if (builtin.match == BuiltinCheck::Match::whole_pattern)
     return std::equal(comm.begin(), comm.end(), wanted.begin(), wanted.end(), matches_character);
+  if (builtin.match == BuiltinCheck::Match::line_pattern) {
+    // A kernel thread has no command line, and pgrep then uses its name.
+    const auto text = line.empty() ? comm : join(line, " ");
+    return std::search(text.begin(), text.end(), wanted.begin(), wanted.end(), matches_character) != text.end();
+  }
   if (line.empty()) return false;
   auto tokens = line;
   if (!wanted.starts_with('/')) tokens.front() = base_name(tokens.front());

@@ -24,9 +24,9 @@ struct BuiltinCheck {
 
   /// How a process is matched. `name` compares the program name. `exact`, `partial` and `initial` compare the command
   /// line: all of it, its first words, or its first characters.
-  /// The last three compare only the name that the kernel keeps: `kernel_name` as killall does, `pattern` as pgrep
-  /// does, and `whole_pattern` as `pgrep -x` does.
-  enum class Match { name, exact, partial, initial, kernel_name, pattern, whole_pattern };
+  /// The next three compare only the name that the kernel keeps: `kernel_name` as killall does, `pattern` as pgrep
+  /// does, and `whole_pattern` as `pgrep -x` does. `line_pattern` searches the command line, as `pgrep -f` does.
+  enum class Match { name, exact, partial, initial, kernel_name, pattern, whole_pattern, line_pattern };
   Match match = Match::name;
   std::uint64_t min_count = 1, max_count = UINT64_MAX;  ///< the allowed number of matching processes
 
@@ -36,7 +36,7 @@ struct BuiltinCheck {
 };
 
 /// Returns the built-in check that is equivalent to `script`, or nothing if there is none. It recognizes:
-/// - `killall -0 X`, `pkill -0 X`, `pidof X`, `pgrep [-x] X`, `test [!] -e|-f FILE`, `</dev/tcp/HOST/PORT`,
+/// - `killall -0 X`, `pkill -0 X`, `pidof X`, `pgrep [-x|-f] X`, `test [!] -e|-f FILE`, `</dev/tcp/HOST/PORT`,
 ///   `nc -z HOST PORT` and `systemctl is-active X`. Each may be wrapped in `timeout N` or `bash -c`, and may discard
 ///   its output.
 /// - Relevo's own forms `carrier INTERFACE` and `processes LEAST MOST MATCH NAME`, for example

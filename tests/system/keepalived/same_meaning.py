@@ -11,7 +11,7 @@ FILE = """global_defs {
     dynamic_interfaces
 }
 vrrp_script app {
-    script "/usr/bin/pgrep -f sleep.4711"
+    script "/usr/bin/pgrep -f sleep.471+"
     user nobody haclient
     interval 1
 }

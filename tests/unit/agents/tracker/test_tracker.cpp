@@ -451,9 +451,12 @@ TEST_CASE("tracker: pgrep, pkill, killall and pidof find the processes that the 
   CHECK_FALSE(finds("pgrep -x redis", "redis-server"));
   CHECK_FALSE(finds("pgrep app", "python3", "/usr/bin/app"));
   CHECK_FALSE(finds("killall -0 app", "python3", "/usr/bin/app"));
+  CHECK(matches_process(parse_builtin_check("pgrep -f 'caddy run'").value(), "caddy", {"/bin/caddy", "run", "-w"}));
+  CHECK_FALSE(finds("pgrep -f 'caddy run'", "caddy", "/bin/caddy"));
   CHECK_FALSE(finds("pidof redis", "redis-server"));
-  for (const auto* other : {"pgrep '^nginx$'", "pgrep 'a|b'", "pgrep -f app", "pgrep -u www nginx", "pidof -x job.sh",
-                            "pidof /usr/sbin/nginx", "killall -0 /usr/sbin/nginx", "killall -0 -r ng", "pkill nginx"})
+  for (const auto* other :
+       {"pgrep '^nginx$'", "pgrep 'a|b'", "pgrep -f 'a.*p'", "pgrep -u www nginx", "pidof -x job.sh",
+        "pidof /usr/sbin/nginx", "killall -0 /usr/sbin/nginx", "killall -0 -r ng", "pkill nginx"})
     CHECK_FALSE(parse_builtin_check(other));
 }
 
