@@ -1,6 +1,7 @@
 // Reads /proc and /sys, and builds the command line for user scripts.
 #include "agents/probes/local.hpp"
 
+#include <grp.h>
 #include <pwd.h>
 
 #include <filesystem>
@@ -52,6 +53,13 @@ std::uint64_t count_processes(const BuiltinCheck& builtin, std::string& cached_p
   return count;
 }
 
+/// Returns an empty string if the user or the group does not exist.
+std::string primary_group(const std::string& user) {
+  const auto* account = ::getpwnam(user.c_str());
+  const auto* group = account == nullptr ? nullptr : ::getgrgid(account->pw_gid);
+  return group == nullptr ? "" : group->gr_name;
+}
+
 }  // namespace
 
 std::vector<std::string> command_line(const std::string& process) {
@@ -96,7 +104,10 @@ io::ChildSpec shell_process_for(const std::string& command, const std::string& u
   spec.program = account == "root" ? "/bin/sh" : "/usr/sbin/runuser";
   if (account != "root") {
     spec.arguments = {"-u", account.substr(0, colon)};
-    if (colon != std::string::npos) spec.arguments.insert(spec.arguments.end(), {"-g", account.substr(colon + 1)});
+    // keepalived gives a script only one group. Without -g, runuser would add all groups of the user.
+    if (const auto group = colon == std::string::npos ? primary_group(account) : account.substr(colon + 1);
+        !group.empty())
+      spec.arguments.insert(spec.arguments.end(), {"-g", group});
     spec.arguments.insert(spec.arguments.end(), {"--", "/bin/sh"});
   }
   // The command is passed in the environment: in the shell's arguments, 'pgrep -f NAME' would always find NAME.
