@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "cli/import/keepalived/commands/command_line.hpp"
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/keepalived.hpp"
@@ -31,32 +32,28 @@ bool report_undefined_variable(Findings& findings, const Statement& statement, s
   return true;
 }
 
-/// Replaces each escaped quote (`\"`) by a plain quote.
-std::string unescape_quotes(std::string text) {
-  for (auto at = text.find("\\\""); at != std::string::npos; at = text.find("\\\"", at + 1)) text.erase(at, 1);
-  return text;
+/// Returns the first `count` arguments of a statement as one string. If a quote is not closed, the words of the parser
+/// take their place, in which only double quotes count.
+std::string joined_arguments(const Statement& line, std::optional<Words> split, std::size_t count = SIZE_MAX) {
+  auto all = std::move(split).value_or(line.words);
+  if (!all.empty()) all.erase(all.begin());
+  all.resize(std::min(all.size(), count));
+  return join(all, " ");
 }
 
-/// Returns all arguments of a statement as one string, joined by spaces and with quotes unescaped.
-std::string joined_arguments(const Statement& statement) {
-  return unescape_quotes(
-      join({statement.words.begin() + (statement.words.empty() ? 0 : 1), statement.words.end()}, " "));
-}
-
-/// Returns the command of a `script` line.
+/// Returns the command of a `script` line, or nothing if keepalived ignores it.
 ///
 /// keepalived uses only the first argument, which can be a quoted command line. The import also passes unquoted
 /// arguments to the script, up to the first vrrp_script keyword. It warns about both the arguments and the keyword.
-std::string script_command(Findings& findings, Statement line) {
+std::optional<std::string> script_command(Findings& findings, const Statement& line) {
   static const std::vector<std::string> other = {"interval", "timeout", "weight", "fall", "rise", "user", "init_fail"};
-  const auto own = line.words.begin() + std::min<std::ptrdiff_t>(2, std::ssize(line.words));
-  const auto end = std::find_first_of(own, line.words.end(), other.begin(), other.end());
-  if (end != line.words.end())
-    findings.add(Kind::warning, line.at, msg::keepalived::settings_after_script(join({end, line.words.end()}, " ")));
-  line.words.erase(end, line.words.end());
-  if (line.words.size() > 2)
-    findings.add(Kind::warning, line.at, msg::keepalived::unquoted_script_arguments(line.word(1)));
-  return joined_arguments(line);
+  const auto all = with_quotes_removed(line).words;
+  const auto own = all.begin() + std::min<std::ptrdiff_t>(2, std::ssize(all));
+  const auto end = std::find_first_of(own, all.end(), other.begin(), other.end());
+  if (end != all.end())
+    findings.add(Kind::warning, line.at, msg::keepalived::settings_after_script(join({end, all.end()}, " ")));
+  if (end != own) findings.add(Kind::warning, line.at, msg::keepalived::unquoted_script_arguments(all[1]));
+  return read_command(findings, line, static_cast<std::size_t>(end - own) + 1);
 }
 
 /// Returns whether `word` is a valid argument of `brd`: `+`, `-` or an IPv4 address.
@@ -118,6 +115,18 @@ bool read_process_line(Findings& findings, const Statement& line, Check& check) 
 
 }  // namespace
 
+Statement with_quotes_removed(const Statement& statement) {
+  return {split_quoted(statement.text).value_or(statement.words), {}, false, statement.at, statement.text};
+}
+
+std::optional<std::string> read_command(Findings& findings, const Statement& statement, std::size_t word_count) {
+  auto for_shell = joined_arguments(statement, split_keeping_escapes(statement.text), word_count);
+  if (has_shell_operator(for_shell)) return for_shell;
+  auto command = to_shell_command(joined_arguments(statement, split_quoted(statement.text), word_count));
+  if (!command) findings.add(Kind::warning, statement.at, msg::keepalived::command_has_open_quote());
+  return command;
+}
+
 std::optional<Microseconds> read_seconds(std::string_view text) {
   const auto dot = text.find('.');
   const auto whole = dot == 0 ? std::optional<std::uint64_t>(0) : parse_uint(text.substr(0, dot));
@@ -173,7 +182,7 @@ Weight read_weight(Findings& findings, const Statement& statement, std::size_t f
   return weight;
 }
 
-Check read_check(Findings& findings, const Statement& block, CheckKind kind) {
+std::optional<Check> read_check(Findings& findings, const Statement& block, CheckKind kind) {
   Check check;
   check.id = {kind, block.word(1)};
   check.at = block.at;
@@ -181,10 +190,12 @@ Check read_check(Findings& findings, const Statement& block, CheckKind kind) {
   if (kind == CheckKind::file) check.weight.points = 1;
   for (const auto& line : block.block) {
     const auto& word = line.word(0);
-    if (word == "script")
-      check.command = script_command(findings, line);
-    else if (word == "process" || word == "file")
-      check.command = joined_arguments(line);
+    if (word == "script") {
+      const auto command = script_command(findings, line);
+      if (!command) return std::nullopt;
+      check.command = *command;
+    } else if (word == "process" || word == "file")
+      check.command = joined_arguments(line, split_quoted(line.text));
     else if (word == "interval")
       check.interval = read_positive_time(findings, line, check.interval);
     else if (word == "timeout")
@@ -242,15 +253,17 @@ bool read_notify(Findings& findings, const Statement& statement, std::vector<Not
   static const std::vector<std::string> events = {"notify", "notify_master", "notify_backup", "notify_fault",
                                                   "notify_stop"};
   if (std::find(events.begin(), events.end(), word) == events.end()) return false;
-  Notify script{word == "notify" ? "" : word.substr(7), unescape_quotes(statement.word(1)), statement.word(2),
-                statement.at};
+  const auto command = read_command(findings, statement, 1);
+  if (!command) return true;
+  const auto line = with_quotes_removed(statement);
+  Notify script{word == "notify" ? "" : word.substr(7), *command, line.word(2), statement.at};
   // The second argument is a user name. Shell characters in it indicate a command line that was not quoted.
   const auto is_shell = [](char c) { return std::string_view(";&|<>/").find(c) != std::string_view::npos; };
   if (std::any_of(script.user.begin(), script.user.end(), is_shell)) {
     findings.add(Kind::warning, statement.at, msg::keepalived::unquoted_notify_command(script.user));
     return true;
   }
-  script.user = read_user(findings, statement, 2);
+  script.user = read_user(findings, line, 2);
   if (script.command.empty())
     findings.add(Kind::warning, statement.at, msg::keepalived::notify_without_script(word));
   else

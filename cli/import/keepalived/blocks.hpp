@@ -41,8 +41,15 @@ void warn_unknown_keyword(Findings& findings, const Statement& statement, const 
 /// Parses `weight N [reverse]`, where `from` is the index of the word `weight`. An invalid weight counts as 0.
 [[nodiscard]] Weight read_weight(Findings& findings, const Statement& statement, std::size_t from);
 
-/// Parses a `vrrp_script`, `vrrp_track_process` or `track_file` definition.
-[[nodiscard]] Check read_check(Findings& findings, const Statement& block, CheckKind kind);
+/// Returns the statement with the words that keepalived reads in a line with a command, where single quotes also count.
+[[nodiscard]] Statement with_quotes_removed(const Statement& statement);
+/// Converts the first `word_count` arguments to a command for /bin/sh. If a quote is not closed, adds a warning and
+/// returns nothing.
+[[nodiscard]] std::optional<std::string> read_command(Findings& findings, const Statement& statement,
+                                                      std::size_t word_count);
+
+/// Parses a `vrrp_script`, `vrrp_track_process` or `track_file` definition. Returns nothing if keepalived ignores it.
+[[nodiscard]] std::optional<Check> read_check(Findings& findings, const Statement& block, CheckKind kind);
 /// Returns the kind of check for `track_script`, `track_process`, `track_file` or `track_interface`.
 /// Returns nothing for any other keyword.
 [[nodiscard]] std::optional<CheckKind> tracked_kind(std::string_view word);

@@ -7,6 +7,7 @@
 
 #include "cli/import/keepalived/balancing.hpp"
 #include "cli/import/keepalived/blocks.hpp"
+#include "cli/import/keepalived/commands/command_line.hpp"
 #include "cli/import/keepalived/interfaces.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/general.hpp"
@@ -119,15 +120,14 @@ void ConfigurationBuilder::add_globals(const Statement& block) {
 
 void ConfigurationBuilder::add_check_definition(const Statement& block, CheckKind kind) {
   auto check = read_check(out_.findings, block, kind);
-  const auto& command = check.command;
-  const auto has = [&command](const char* text) { return command.find(text) != std::string::npos; };
-  if (kind == CheckKind::script && !command.starts_with("</") &&
-      (has(" | ") || has(" > ") || has("&&") || has("||") || has("$(") || has("; ")))
-    add_finding(Kind::note, check.at, msg::keepalived::check_runs_in_shell(check.id.name));
+  if (!check) return;
+  const auto& command = check->command;
+  const auto id = check->id;
+  if (kind == CheckKind::script && !command.starts_with("</") && has_shell_operator(command))
+    add_finding(Kind::note, block.at, msg::keepalived::check_runs_in_shell(id.name));
   if (kind == CheckKind::script && command.starts_with("</dev/tcp/"))
-    add_finding(Kind::note, check.at, msg::keepalived::tcp_check_needs_bash(check.id.name));
-  const auto id = check.id;
-  if (!out_.checks.emplace(id, std::move(check)).second)
+    add_finding(Kind::note, block.at, msg::keepalived::tcp_check_needs_bash(id.name));
+  if (!out_.checks.emplace(id, std::move(*check)).second)
     add_finding(Kind::warning, block.at, msg::keepalived::duplicate_check(id.name));
 }
 

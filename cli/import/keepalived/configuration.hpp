@@ -47,7 +47,7 @@ struct Processes {
 /// The definition of a health check: a `vrrp_script`, `vrrp_track_process` or `track_file` block.
 struct Check {
   CheckId id;
-  std::string command;  ///< the command line, the process, or the path of the file
+  std::string command;  ///< the command for /bin/sh, the process, or the path of the file
   Processes processes;
   std::string initial_value;  ///< the initial value of a tracked file; ` overwrite` resets it at each start
   std::string user;

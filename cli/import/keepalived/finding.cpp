@@ -19,6 +19,15 @@ std::string escape_control_characters(std::string text) {
   return text;
 }
 
+const char* severity_name(Finding::Kind kind) {
+  return kind == Finding::Kind::error ? "error" : kind == Finding::Kind::warning ? "warning" : "note";
+}
+
+std::string to_string(const Finding& finding) {
+  return escape_control_characters(
+      fmt::format("{}: {}: {}", to_string(finding.at), severity_name(finding.kind), finding.message));
+}
+
 void Findings::add(Finding::Kind kind, const SourceLocation& at, UserMessage message) {
   const bool is_first_error = kind == Finding::Kind::error && !has_errors_;
   has_errors_ = has_errors_ || kind == Finding::Kind::error;

@@ -35,6 +35,11 @@ struct Finding {
   bool operator==(const Finding&) const = default;
 };
 
+/// Returns `error`, `warning` or `note`.
+[[nodiscard]] const char* severity_name(Finding::Kind kind);
+/// Formats a finding as `FILE:LINE: warning: TEXT`, which is safe to print on a terminal.
+[[nodiscard]] std::string to_string(const Finding& finding);
+
 /// A list of findings with a size limit, so that a large invalid file does not flood the output.
 /// Once the list holds `max_findings` findings, it accepts only the first error.
 class Findings {

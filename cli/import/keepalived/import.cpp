@@ -3,9 +3,11 @@
 #include "cli/import/keepalived/import.hpp"
 
 #include <net/if.h>
+#include <pwd.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <cstdio>
 #include <filesystem>
 #include <map>
 #include <nlohmann/json.hpp>
@@ -216,6 +218,25 @@ int apply_and_invite(session::Session& session, ImportPlan plan, const ImportOpt
   return code;
 }
 
+/// Adds the findings that need the files on this host. Every output uses it. Returns the error if the import must stop.
+Status inspect_files(ImportPlan& plan, const std::vector<ConfigSource>& sources) {
+  const auto script_findings = plan.services.empty() ? Findings() : inspect_scripts(plan, sources);
+  plan.findings.add(script_findings);
+  plan.findings.add(check_node_addresses(plan));
+  if (!plan.findings.has_errors()) return {};
+  return fail(script_findings.has_errors() ? msg::import_checks::scripts_refused()
+                                           : msg::keepalived::files_have_errors());
+}
+
+/// Returns the scripts in each node's files, and whether this host has keepalived's default user.
+NodeFacts node_facts(const std::vector<ConfigSource>& sources) {
+  NodeFacts facts{.has_default_user = ::getpwnam(default_script_user) != nullptr};
+  for (std::size_t i = 0; i < sources.size(); ++i)
+    facts.read_script.emplace_back(
+        [reader = NodeFileReader(sources, i)](const std::string& path) { return reader.read_script(path); });
+  return facts;
+}
+
 /// Writes the file of `relevo run`. It neither reads nor changes a cluster. Returns the exit code.
 int write_run_file(const Arguments& args, std::vector<NodeFile> servers, const std::vector<ConfigSource>& sources) {
   for (const auto* option : {"plan", "json", "checks-decide", "take-over", "file"})
@@ -223,18 +244,19 @@ int write_run_file(const Arguments& args, std::vector<NodeFile> servers, const s
   if (const auto named = assign_node_names(servers, sources.size() == 1); !named)
     return print_usage_error(named.error().reason);
   auto plan = make_plan(std::move(servers), true);
-  if (!plan.services.empty()) plan.findings.add(inspect_scripts(plan, sources));
-  if (plan.findings.has_errors()) {
+  const auto inspected = inspect_files(plan, sources);
+  auto converted = to_run_file(plan, args.values("address"), node_facts(sources));
+  if (!inspected) {
+    plan.findings = std::move(converted.findings);
     for (const auto& line : plan_lines(plan)) print_line(line);
-    return print_error(Error(msg::keepalived::files_have_errors()));
+    return print_error(inspected.error());
   }
   const auto path = args.value("run-file");
   if (io::file_exists(path)) return print_error({msg::run::run_file_exists(path), ErrorKind::exists});
-  const auto converted = to_run_file(plan, args.values("address"));
-  if (!converted) return print_error(converted.error());
-  if (const auto written = io::write_file_durably(path, run_file::format(converted->file), 0644); !written)
+  for (const auto& finding : converted.findings.list()) (void)std::fputs((to_string(finding) + "\n").c_str(), stderr);
+  if (!converted.file) return print_error(converted.file.error());
+  if (const auto written = io::write_file_durably(path, run_file::format(*converted.file), 0644); !written)
     return print_error(written.error());
-  for (const auto& warning : converted->warnings) print_warning(warning);
   say("Wrote {}. Copy it to every host, together with a key in the file 'authkey' beside it.", path);
   return exit_ok;
 }
@@ -281,15 +303,12 @@ int import_keepalived(const Arguments& args) {
 
   auto plan =
       make_plan(std::move(servers), settings.checks_decide, session && session->live() && has_imported_timers());
-  const auto script_findings = plan.services.empty() ? Findings() : inspect_scripts(plan, sources);
-  plan.findings.add(script_findings);
-  plan.findings.add(check_node_addresses(plan));
+  const auto inspected = inspect_files(plan, sources);
   if (!settings.as_json)
     for (const auto& line : plan_lines(plan)) print_line(line);
-  if (plan.findings.has_errors()) {
+  if (!inspected) {
     if (settings.as_json) print_json(plan_json(plan, false));
-    return print_error(Error(script_findings.has_errors() ? msg::import_checks::scripts_refused()
-                                                          : msg::keepalived::files_have_errors()));
+    return print_error(inspected.error());
   }
   if (plan.services.empty()) return finish_import(plan, settings, false, "The files contain no virtual IP to import.");
   if (settings.dry_run) return finish_import(plan, settings, false, "Nothing was changed.");

@@ -124,6 +124,14 @@ std::vector<std::string> NodeFileReader::find_scripts(const std::string& pattern
   return {};
 }
 
+std::optional<std::string> NodeFileReader::read_script(const std::string& path) const {
+  const auto paths = find_scripts(escape_glob(path));
+  if (paths.empty()) return std::nullopt;
+  auto text = io::read_file(paths.front(), max_file_size);
+  // A compiled program has no commands to read.
+  return text && text->find('\0') == std::string::npos ? std::move(*text) : std::string();
+}
+
 std::string NodeFileReader::in_system_directory(const std::string& path) const {
   if (!source_.is_local || !is_within(path, directory_)) return path;
   return (origins_.front() / Path(path).lexically_relative(directory_)).string();

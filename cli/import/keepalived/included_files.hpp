@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -36,6 +37,8 @@ class NodeFileReader {
   [[nodiscard]] Result<std::vector<SourceFile>> read_included(const std::string& name, const std::string& from);
   /// Returns the files on this host that stand for an absolute path or pattern on the node.
   [[nodiscard]] std::vector<std::string> find_scripts(const std::string& pattern) const;
+  /// Returns the text of the script with this absolute path on the node, or nothing if this host has no copy of it.
+  [[nodiscard]] std::optional<std::string> read_script(const std::string& path) const;
   /// Moves a path below the directory of the main file to /etc/keepalived. Even this host's main file can be a copy.
   [[nodiscard]] std::string in_system_directory(const std::string& path) const;
   /// Returns the included files that were read, with symbolic links resolved.

@@ -26,10 +26,11 @@ bool read_notification_setting(const Statement& statement, Configuration& config
   } else if (word == "notify_fifo" || word == "vrrp_notify_fifo") {
     configuration.fifos[word].path = statement.word(1);
   } else if (word == "notify_fifo_script" || word == "vrrp_notify_fifo_script") {
-    configuration.fifos[word.substr(0, word.size() - std::string_view("_script").size())].reader = statement.word(1);
-    if (!statement.word(2).empty())
+    configuration.fifos[word.substr(0, word.size() - std::string_view("_script").size())].reader =
+        read_command(configuration.findings, statement, 1).value_or("");
+    if (const auto user = with_quotes_removed(statement).word(2); !user.empty())
       configuration.findings.add(Finding::Kind::warning, statement.at,
-                                 msg::keepalived::fifo_user_not_imported(word, statement.word(2)));
+                                 msg::keepalived::fifo_user_not_imported(word, user));
   } else {
     return false;
   }

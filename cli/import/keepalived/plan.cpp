@@ -144,10 +144,6 @@ void add_static_routes(std::vector<std::string>& lines, const ImportPlan& plan) 
   if (!servers.empty()) lines.emplace_back();
 }
 
-const char* severity_name(Finding::Kind kind) {
-  return kind == Finding::Kind::error ? "error" : kind == Finding::Kind::warning ? "warning" : "note";
-}
-
 }  // namespace
 
 ImportPlan make_plan(std::vector<NodeFile> servers, bool checks_decide, bool had_fast_timers) {
@@ -176,8 +172,7 @@ std::vector<std::string> plan_lines(const ImportPlan& plan) {
   for (const auto& service : plan.services) add_service(lines, plan, service);
   if (!plan.services.empty()) add_static_routes(lines, plan);
   const auto findings = plan.findings.list();
-  for (const auto& finding : findings)
-    lines.push_back(fmt::format("{}: {}: {}", to_string(finding.at), severity_name(finding.kind), finding.message));
+  for (const auto& finding : findings) lines.push_back(to_string(finding));
   if (!findings.empty()) lines.emplace_back();
   for (auto& line : lines) line = escape_control_characters(std::move(line));
   return lines;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <utility>
 
 #include "cli/import/keepalived/definitions.hpp"
 #include "common/base/text.hpp"
@@ -104,6 +105,7 @@ class Reader {
   Statement root_;
   std::vector<Statement*> open_;    ///< the stack of open blocks, starting with root_
   std::vector<std::string> words_;  ///< the words of the current statement
+  std::string text_;                ///< the text of those words
   std::size_t statements_ = 0;
   std::size_t text_read_ = 0;
   std::size_t files_ = 0;
@@ -221,7 +223,9 @@ void Reader::tokenize(const std::string& line, const SourceLocation& at) {
   };
   for (std::size_t i = 0; i < line.size(); ++i) {
     const char c = line[i];
+    if (quoted || (c != '{' && c != '}')) text_ += c;
     if (c == '\\' && i + 1 < line.size()) {
+      text_ += line[i + 1];
       // Keep the backslash, except where it only escapes a comment character outside of quotes.
       if (quoted || (line[i + 1] != '#' && line[i + 1] != '!')) word += c;
       word += line[++i];
@@ -247,6 +251,7 @@ void Reader::tokenize(const std::string& line, const SourceLocation& at) {
 }
 
 void Reader::end_statement(const SourceLocation& at) {
+  auto text = std::exchange(text_, "");
   if (words_.empty() || is_over_limit_) return;
   if (++statements_ > max_statements) {
     is_over_limit_ = true;
@@ -255,6 +260,7 @@ void Reader::end_statement(const SourceLocation& at) {
   Statement statement;
   statement.words = std::move(words_);
   statement.at = at;
+  statement.text = std::move(text);
   words_.clear();
   if (is_include(statement.words[0])) return read_included(statement);
   open_.back()->block.push_back(std::move(statement));

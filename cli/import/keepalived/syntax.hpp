@@ -24,6 +24,7 @@ struct Statement {
   std::vector<Statement> block;
   bool has_block = false;
   SourceLocation at;
+  std::string text{};  ///< the words as written, with their quotes; a command line has its own quoting rules
   /// Returns the word at `index`, or an empty string if there is none.
   [[nodiscard]] const std::string& word(std::size_t index) const;
 };

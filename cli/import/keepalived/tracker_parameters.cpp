@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "cli/import/keepalived/commands/command_line.hpp"
 #include "cli/import/keepalived/import_change.hpp"
 #include "common/base/text.hpp"
 
@@ -13,13 +14,6 @@ namespace {
 
 /// The check interval for files and interfaces.
 constexpr Microseconds short_interval = std::chrono::milliseconds(500);
-
-/// Quotes the text as one shell word.
-std::string shell_word(const std::string& text) {
-  std::string out = "'";
-  for (const char c : text) out += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return out + "'";
-}
 
 bool is_plain_word(const std::string& text) {
   return !text.empty() && std::all_of(text.begin(), text.end(), [](char c) {

@@ -9,3 +9,6 @@ foreach(scenario check_options host_warnings many_checks)
   set_tests_properties(system.run.${scenario} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 400 LABELS system
     ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
 endforeach()
+add_test(NAME system.run.imported_checks COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/imported_checks.py)
+set_tests_properties(system.run.imported_checks PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 300 LABELS system
+  ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")

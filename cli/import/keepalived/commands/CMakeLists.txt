@@ -1,0 +1,1 @@
+relevo_library(cli_import_keepalived_commands PURE DEPS relevo_common_base relevo_common_health)

@@ -1,0 +1,1 @@
+relevo_fuzz(keepalived SOURCES fuzz_keepalived.cpp DEPS relevo_cli_import_keepalived)
