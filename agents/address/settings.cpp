@@ -155,6 +155,8 @@ tl::expected<Settings, Answer> read_settings(const Call& call) {
   take(call.number("arp_count", 5, 0, 1000), s.arp_count, failure);
   take(call.number("arp_count_refresh", 0, 0, 1000), s.arp_count_refresh, failure);
   take(call.boolean("nodad", false), s.nodad, failure);
+  // In a takeover, the resource manager looks for a duplicate itself, once the previous holder's lease has ended.
+  if (call.variable("RELEVO_TAKEOVER") == "true") s.nodad = true;
   take(call.boolean("noprefixroute", false), s.noprefixroute, failure);
   take(call.boolean("check_link_status", true), s.check_link_status, failure);
   for (const auto* name : {"unique_clone_address", "arp_bg", "flush_routes", "lvs_ipv6_addrlabel"}) {

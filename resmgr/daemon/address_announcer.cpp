@@ -15,12 +15,21 @@ constexpr Duration announce_interval = std::chrono::milliseconds(200);
 
 }  // namespace
 
-void AddressAnnouncer::announce_claim(const controller::Claim& claim) {
-  const auto& started = claim.started;
+bool AddressAnnouncer::is_announced(const executor::Operation& started) {
   const auto count = started.parameters.find("arp_count");
   const auto via = started.parameters.find(model::via_parameter);
-  const bool is_silent = (count != started.parameters.end() && count->second == "0") ||
-                         (via != started.parameters.end() && via->second != "arp");
+  return (count == started.parameters.end() || count->second != "0") &&
+         (via == started.parameters.end() || via->second == "arp");
+}
+
+void AddressAnnouncer::announce_once(const std::vector<std::string>& resources) {
+  std::map<std::string, Pending> claims;
+  for (const auto& resource : resources) claims[resource].remaining = 1;
+  announce(claims);
+}
+
+void AddressAnnouncer::announce_claim(const controller::Claim& claim) {
+  const auto& started = claim.started;
   // The claims that arrive together share one listing of the addresses.
   if (new_.empty())
     first_timer_.after(std::chrono::milliseconds(2), [this] {
@@ -29,7 +38,7 @@ void AddressAnnouncer::announce_claim(const controller::Claim& claim) {
       for (const auto& [resource, pending] : std::exchange(new_, {})) repeated_[resource] = pending;
     });
   auto& pending = new_[started.resource];
-  pending = {is_silent ? 0 : 1 + repetitions, pending.was_contested || claim.was_contested};
+  pending = {is_announced(started) ? 1 + repetitions : 0, pending.was_contested || claim.was_contested};
 }
 
 /// A stop removes the lease record and waits for the lock, so an address that has moved is never announced.

@@ -1,9 +1,10 @@
-// Announces virtual IPs again (gratuitous ARP, or neighbor advertisements) after a split-brain, when some neighbors
-// still send to a node that has released the address. It never adds or removes an address.
+// Announces virtual IPs again (gratuitous ARP, or neighbor advertisements) after a split-brain or a takeover, when some
+// neighbors still send to a node that has released the address. It never adds or removes an address.
 #pragma once
 
 #include <map>
 #include <string>
+#include <vector>
 
 #include "common/io/fd.hpp"
 #include "common/io/loop.hpp"
@@ -21,6 +22,10 @@ class AddressAnnouncer {
   /// Announces the resource's address now and twice more, because a packet may be lost. `arp_count=0` disables that.
   /// If another node also had the address, a marker file tells the tracker to run its notify scripts again.
   void announce_claim(const controller::Claim& claim);
+  /// Announces the addresses that this host still has, once and now.
+  void announce_once(const std::vector<std::string>& resources);
+  /// Returns false if the parameters of the address disable announcements.
+  [[nodiscard]] static bool is_announced(const executor::Operation& started);
 
  private:
   struct Pending {

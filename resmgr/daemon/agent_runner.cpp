@@ -114,6 +114,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
   std::map<RunToken, std::unique_ptr<io::Child>> children;
   std::set<RunToken> missing_units;  ///< runs of the class `service` that need the init script
   std::set<std::string> moving_addresses;  ///< resources whose latest stop has the mark, until it is spawned
+  std::set<std::string> takeovers;         ///< resources whose latest start is a takeover, until it is spawned
   OnResult on_result;
   std::function<void(const Note&)> on_note;
 
@@ -143,6 +144,7 @@ struct AgentRunner::Impl : std::enable_shared_from_this<AgentRunner::Impl> {
   }
 
   void perform(executor::Spawn& spawn) {
+    if (spawn.task == "start" && takeovers.erase(spawn.resource) > 0) spawn.environment["RELEVO_TAKEOVER"] = "true";
     // The executor gives no meta attributes to a batched run.
     if (spawn.task == "stop" && moving_addresses.erase(spawn.resource) > 0 && spawn.is_batched)
       spawn.environment.emplace(std::string("OCF_RESKEY_CRM_meta_") + model::moving_address_attribute, "true");
@@ -264,7 +266,7 @@ AgentRunner::~AgentRunner() { impl_->children.clear(); }
 void AgentRunner::on_result(OnResult handler) { impl_->on_result = std::move(handler); }
 void AgentRunner::on_note(std::function<void(const Note&)> handler) { impl_->on_note = std::move(handler); }
 
-int AgentRunner::execute(executor::Operation operation, bool urgent) {
+int AgentRunner::execute(executor::Operation operation, bool urgent, bool is_takeover) {
   // A stop cancels a blocked start. Otherwise the stop would be delayed, and the obsolete start would still run.
   if (operation.task == "stop" && impl_->waiting.is_start_blocked(operation.resource))
     cancel(operation.resource, "start", {});
@@ -273,6 +275,8 @@ int AgentRunner::execute(executor::Operation operation, bool urgent) {
     const auto mark = operation.meta.find(model::moving_address_attribute);
     if (mark != operation.meta.end() && mark->second == "true") impl_->moving_addresses.insert(operation.resource);
   }
+  if (operation.task == "start" || operation.task == "stop") impl_->takeovers.erase(operation.resource);
+  if (is_takeover) impl_->takeovers.insert(operation.resource);
   impl_->step(executor::Execute{std::move(operation), urgent});
   return impl_->core.last_call_id();
 }

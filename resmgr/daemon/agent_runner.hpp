@@ -64,7 +64,8 @@ class AgentRunner {
   /// Queues an operation and gives its call id. Task `cancel` ends the recurring operation that
   /// `meta["operation"]` (default: monitor) and `interval` name; its result is always 0.
   /// `urgent`: nothing of the same resource holds it up, see executor::Execute.
-  int execute(executor::Operation operation, bool urgent = false);
+  /// `is_takeover`: the start of an IPv6 address skips duplicate address detection, see AddressTakeovers.
+  int execute(executor::Operation operation, bool urgent = false, bool is_takeover = false);
   /// Starts the agents whose AgentRunnerOptions::conditions are met by now.
   void check_conditions();
   /// Cancels the starts whose agents have not been started yet.

@@ -244,6 +244,7 @@ void Daemon::perform(controller::Output& output) {
     if (auto kept = restart_files_.keep_attributes(*output.kept_attributes); !kept) log::write(Level::error, kept.error().reason);
   if (output.found_all_resources) ::unlink(restart_files_.unknown_actives_path().c_str());
   if (assigner_) assigner_->observe(output, membership_ && membership_->quorum() ? &*membership_->quorum() : nullptr);
+  if (takeovers_) takeovers_->observe(output, controller_.document());
   if (output.secret_keys && runner_) runner_->set_secret_keys(std::move(*output.secret_keys));
   if (output.left_safe_mode) crashes_->reset_count();
   perform_watchdog(output);
@@ -302,7 +303,7 @@ void Daemon::carry_out(const controller::ExecutorCommand& command) {
   if (const auto* execute = std::get_if<controller::Execute>(&command)) {
     const auto& operation = execute->operation;
     assigner_->on_operation(operation);
-    runner_->execute(operation, execute->urgent);
+    runner_->execute(operation, execute->urgent, takeovers_->on_operation(operation, controller_.document()));
     if (operation.task == "start" && model::is_address_agent(operation.klass, operation.provider, operation.type))
       lease_guard_->expect_address();
   } else if (const auto* cancel = std::get_if<controller::CancelRecurring>(&command)) {
@@ -334,10 +335,14 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   runner_->on_result([this](const executor::OperationResult& result) {
     stall_cleanup_.on_result(result, node_name_, runner_->state_folder());
     assigner_->on_result(result);
+    takeovers_->on_result(result);
     feed(result);
   });
   runner_->on_note([](const Note& n) { log::write(n); });
   claims_ = std::make_unique<AddressAnnouncer>(loop_, runner_->state_folder());
+  takeovers_ = std::make_unique<AddressTakeovers>(
+      loop_, node_name, runner_->state_folder(), options.lease, *claims_,
+      [this](const std::string& resource, const UserMessage& reason) { runner_->observe(resource, model::ocf_error, reason); });
   lease_guard_ = std::make_unique<LeaseGuard>(native_ipaddr2(), runner_->state_folder());
   lease_guard_->set_cut_off_rule({cut_off_rule_, root_.membership_socket()});
   LeaseKeeperOptions lease_options{.record_folder = runner_->state_folder(), .guard = lease_guard_.get()};

@@ -17,6 +17,7 @@
 #include "resmgr/daemon/actives_store.hpp"
 #include "resmgr/daemon/address_announcer.hpp"
 #include "resmgr/daemon/address_assigner.hpp"
+#include "resmgr/daemon/address_takeovers.hpp"
 #include "resmgr/daemon/agent_records.hpp"
 #include "resmgr/daemon/agent_runner.hpp"
 #include "resmgr/daemon/alert_runner.hpp"
@@ -147,6 +148,7 @@ class Daemon {
   std::unique_ptr<RouteWatch> route_watch_;
   std::unique_ptr<AddressAnnouncer> claims_;
   std::unique_ptr<AddressAssigner> assigner_;
+  std::unique_ptr<AddressTakeovers> takeovers_;
   std::unique_ptr<LinkWatch> links_;
   std::optional<std::set<std::string>> links_up_;
   std::optional<std::set<std::string>> networks_up_;  ///< see controller::LinksUp
