@@ -17,6 +17,7 @@
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
 #include "resmgr/explain/verify_safety.hpp"
+#include "resmgr/forecast/stranded_addresses.hpp"
 #include "resmgr/model/via.hpp"
 #include "resmgr/scheduler/input/evaluated.hpp"
 #include "resmgr/status/cluster_view.hpp"
@@ -200,6 +201,11 @@ void print_vip_status(session::Session& session) {
   const auto all = vip_statuses(session);
   if (all.empty()) say("No virtual IPs are configured. Run 'relevo vip add ADDRESS' to create one.");
   for (const auto& line : status_lines(all, std::time(nullptr))) print_line(line);
+  if (std::ranges::any_of(all, [](const VipStatus& one) { return one.is_confirmed == false; })) {
+    const auto now = io::local_now();
+    const auto cluster = scheduler::read_cluster_state(session.document(), now.at, now.utc_offset);
+    for (const auto& warning : forecast::stranded_address_warnings(cluster)) print_warning(warning);
+  }
   if (const auto warning = relevo::explain::legacy_vip_warning(session.document())) print_warning(*warning);
 }
 

@@ -11,9 +11,11 @@
 #include "cli/session/file_access.hpp"
 #include "cli/session/partial_view.hpp"
 #include "cli/session/plan_footer.hpp"
+#include "cli/session/stranding_check.hpp"
 #include "cli/session/user_file.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
+#include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/pacemaker_tool.hpp"
@@ -163,6 +165,7 @@ cib::GuardedChange Session::prepare(cib::Edit edit, const std::string& client) c
 
 Status Session::write(const cib::Change& change) {
   if (!client_) return write_file(change);
+  warn_about_stranding(*this, change.operations);
   const auto version = client_->apply(change, has_timeout_ ? std::chrono::minutes(0) : longest_fence_wait);
   if (!version) return pass(version.error());
   steps_.record(document_.version(), *version);
@@ -211,6 +214,8 @@ Status Session::set_transient(const std::string& node, const std::string& name, 
                               std::chrono::milliseconds delay, bool is_private) {
   if (!client_ && is_private) return fail(ErrorKind::unsupported, msg::pacemaker_tool::private_attribute_in_file());
   if (!client_) return set_transient_in_file(node, name, value);
+  if (name == "standby" && parse_bool(value.value_or("")).value_or(false))
+    warn_about_stranding(*this, {}, {{forecast::EventKind::standby, node}});
   return client_->update_attribute({node, name, value, delay, is_private});
 }
 

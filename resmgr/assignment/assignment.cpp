@@ -52,7 +52,8 @@ std::optional<Call> Assignment::begin_call(Instant now, const Conditions& condit
   return call_;
 }
 
-std::optional<UserMessage> Assignment::on_result(const HookResult& result, Instant now, std::uint32_t random) {
+std::optional<UserMessage> Assignment::on_result(const HookResult& result, Instant now, std::uint32_t random,
+                                                 bool is_routed) {
   const auto began = std::exchange(call_began_, std::nullopt).value_or(now);
   const bool is_done = result.kind == HookResult::Kind::done;
   const bool is_self = is_done && call_ == Call::owner && result.answer == "self";
@@ -60,7 +61,9 @@ std::optional<UserMessage> Assignment::on_result(const HookResult& result, Insta
   // After a refusal, a few more attempts may still show that this node is the owner.
   constexpr unsigned max_attempts = 3;
   const bool is_decided = result.kind != HookResult::Kind::temporary || errors_ >= max_attempts;
-  if (auto refusal = is_decided ? std::exchange(refusal_, std::nullopt) : std::nullopt; refusal && !is_self) {
+  // An expired token refuses every call, but the traffic continues to arrive.
+  const bool is_served = is_self || (is_routed && !is_done);
+  if (auto refusal = is_decided ? std::exchange(refusal_, std::nullopt) : std::nullopt; refusal && !is_served) {
     // The retry happens only if the cluster ignores the failure.
     plan(Call::assign, now + longest_retry_delay);
     return refusal;

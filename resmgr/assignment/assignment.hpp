@@ -38,7 +38,9 @@ class Assignment {
   /// Returns the call to make now. No other call begins until its result has been reported.
   [[nodiscard]] std::optional<Call> begin_call(Instant now, const Conditions& conditions);
   /// Returns the reason if the resource must fail on this node. `random` varies the delay of a retry.
-  [[nodiscard]] std::optional<UserMessage> on_result(const HookResult& result, Instant now, std::uint32_t random);
+  /// With `is_routed`, the provider is known to route to this node, so a refusal needs an answer to the contrary.
+  [[nodiscard]] std::optional<UserMessage> on_result(const HookResult& result, Instant now, std::uint32_t random,
+                                                     bool is_routed = false);
   /// Asks for the owner now and twice more, because another node may have sent a request.
   void recheck(Instant now);
   /// Returns true once, when the assignment has been unconfirmed for a minute.

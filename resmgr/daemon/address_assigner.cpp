@@ -16,6 +16,7 @@
 #include "resmgr/executor/core.hpp"
 #include "resmgr/model/address_agent.hpp"
 #include "resmgr/model/fence_parameters.hpp"
+#include "resmgr/scheduler/input/cluster_state.hpp"
 #include "resmgr/secrets/cipher.hpp"
 
 namespace relevo::resmgr {
@@ -28,6 +29,21 @@ constexpr std::size_t max_hooks = 8;
 bool has_hook(const executor::Operation& op) {
   return model::is_builtin_address_agent(op.klass, op.provider, op.type) &&
          !assignment::hook_path(op.parameters).empty();
+}
+
+/// Returns the parameters that a start on the node would get, or none if there is no such address.
+assignment::Parameters address_parameters(const scheduler::ClusterState& cluster, const std::string& resource,
+                                          const std::string& node_name) {
+  assignment::Parameters parameters;
+  const auto index = find_resource(cluster, resource);
+  const auto node = find_node(cluster, node_name);
+  if (!index || !node) return parameters;
+  const auto& row = cluster.resources[*index];
+  if (row.instances.empty() || !model::is_builtin_address_agent(row.agent_class, row.provider, row.type))
+    return parameters;
+  for (const auto& [name, value] : scheduler::parameters(cluster, row.instances[0], *node))
+    parameters.emplace(name, value);
+  return parameters;
 }
 
 controller::Output assignment_event(Level level, const UserMessage& message) {
@@ -46,7 +62,9 @@ AddressAssigner::AddressAssigner(io::Loop& loop, io::Root root, std::string node
       node_(std::move(node)),
       controller_(controller),
       callbacks_(std::move(callbacks)),
+      routes_(loop, node_, root_.state_dir() + "/provider-routes"),
       timer_(loop),
+      publish_timer_(loop),
       environment_(loop, root_, [](const Note& /*the executor logs the same warnings*/) {}),
       loader_(loop) {}
 
@@ -67,6 +85,10 @@ void AddressAssigner::on_result(const executor::OperationResult& result) {
   if (!has_hook(op)) return forget(op.resource);
   auto& entry = entries_.try_emplace(op.resource, Entry{{loop_.now(), op.task == "start"}, op}).first->second;
   if (op.interval.count() == 0) entry.operation = op;
+  auto& route = routes_.entries()[op.resource];
+  kill_hook(std::exchange(route.call, 0));
+  route.answered_self_at.reset();
+  route.route.on_start(loop_.now());
   if (model::is_reload(op.task)) entry.assignment.recheck(loop_.now());
   next_publication_ = {};
   advance();
@@ -81,9 +103,21 @@ void AddressAssigner::observe(const controller::Output& output, const QuorumView
     if (const auto found = entries_.find(claim.started.resource); found != entries_.end())
       found->second.assignment.recheck(loop_.now());
   if (has_changed && !is_allowed_)
-    for (const auto& [resource, entry] : entries_) kill_hook(entry);
-  if (!entries_.empty() && (has_changed || !output.claims.empty())) advance();
-  if (loop_.now() >= next_publication_) publish();
+    for (const auto& [resource, entry] : entries_) kill_hook(entry.call);
+  const auto version = controller_.is_synced() ? controller_.document().version() : cib::Version();
+  const bool is_cib_new = std::exchange(cib_version_, version) != version;
+  const bool has_routes = !routes_.entries().empty();
+  if (loop_.now() >= next_publication_ || (has_routes && (is_cib_new || has_changed || !output.claims.empty()))) {
+    publish_and_advance();
+  } else if (is_cib_new && !std::exchange(is_publication_due_, true)) {
+    // The change may be the first attribute of an address, and no further step may follow.
+    publish_timer_.at(next_publication_, [this] { publish_and_advance(); });
+  }
+}
+
+void AddressAssigner::publish_and_advance() {
+  publish();
+  if (!routes_.entries().empty()) advance();
 }
 
 void AddressAssigner::advance() {
@@ -104,29 +138,70 @@ void AddressAssigner::advance() {
     const assignment::Conditions conditions{!unmanaged_.contains(resource), !has_majority_};
     if (const auto call = running < max_hooks ? entry.assignment.begin_call(now, conditions) : std::nullopt) {
       ++running;
-      begin_call(resource, entry, *call);
+      entry.call = begin_call(resource, entry.operation.parameters, *call);
     }
     if (const auto due = entry.assignment.next_deadline(); due > now) next = std::min(next, due);
   }
-  if (next != Instant::max()) timer_.at(next, [this] { advance(); });
+  next = std::min(next, begin_probes(running));
+  if (next != Instant::max()) timer_.at(next, [this] { publish_and_advance(); });
 }
 
-void AddressAssigner::begin_call(const std::string& resource, Entry& entry, assignment::Call call) {
-  entry.call = ++last_call_;
-  environment_.refresh([=, this, number = entry.call, path = assignment::hook_path(entry.operation.parameters)] {
-    loader_.load(
-        path, [path] { return program_at(path); }, [=, this](const AgentFile&) { run_hook(resource, number, call); });
+Instant AddressAssigner::begin_probes(std::size_t running) {
+  const auto now = loop_.now();
+  auto next = Instant::max();
+  for (const auto& [resource, entry] : routes_.entries())
+    if (entry.call != 0) ++running;
+  std::optional<scheduler::ClusterState> cluster;
+  for (auto& [resource, entry] : routes_.entries()) {
+    if (running < max_hooks && entry.route.begin_probe(now)) {
+      // Reading the parameters evaluates rules, which safe mode forbids.
+      if (!cluster && !cib::has_notice(controller_.document(), cib::safe_mode_notice)) {
+        const auto time = io::local_time(loop_.wall());
+        cluster = scheduler::read_cluster_state(controller_.document(), time.at, time.utc_offset);
+      }
+      const auto parameters = cluster ? address_parameters(*cluster, resource, node_) : assignment::Parameters();
+      if (assignment::hook_path(parameters).empty()) {
+        // The address has lost its hook, so this node has nothing to publish about it.
+        entry.route = assignment::Route();
+        next = std::min(next, now + 1s);
+        continue;
+      }
+      ++running;
+      entry.call = begin_call(resource, parameters, assignment::Call::owner);
+    }
+    if (const auto due = entry.route.next_deadline(now); due > now) next = std::min(next, due);
+  }
+  return next;
+}
+
+std::uint64_t AddressAssigner::begin_call(const std::string& resource, const assignment::Parameters& parameters,
+                                          assignment::Call call) {
+  const auto number = ++last_call_;
+  // The caller must store the number before the hook runs.
+  const auto run = [=, this](const AgentFile&) { run_hook(resource, number, call, parameters); };
+  loop_.post([=, this, path = assignment::hook_path(parameters)] {
+    environment_.refresh([=, this] { loader_.load(path, [path] { return program_at(path); }, run); });
   });
+  return number;
 }
 
-void AddressAssigner::run_hook(const std::string& resource, std::uint64_t number, assignment::Call call) {
-  using Kind = assignment::HookResult::Kind;
+AddressAssigner::Entry* AddressAssigner::find_assignment(const std::string& resource, std::uint64_t call) {
   const auto found = entries_.find(resource);
-  if (found == entries_.end() || found->second.call != number) return advance();
-  if (!is_allowed_) return end_call(resource, number, {Kind::temporary});
-  auto parameters = found->second.operation.parameters;
+  return found != entries_.end() && found->second.call == call ? &found->second : nullptr;
+}
+
+ProviderRoutes::Entry* AddressAssigner::find_probe(const std::string& resource, std::uint64_t call) {
+  const auto found = routes_.entries().find(resource);
+  return found != routes_.entries().end() && found->second.call == call ? &found->second : nullptr;
+}
+
+void AddressAssigner::run_hook(const std::string& resource, std::uint64_t number, assignment::Call call,
+                               assignment::Parameters parameters) {
+  using Kind = assignment::HookResult::Kind;
+  if (find_assignment(resource, number) == nullptr && find_probe(resource, number) == nullptr) return advance();
+  if (!is_allowed_) return end_call(resource, number, call, {Kind::temporary});
   if (const auto status = secrets::substitute(secret_keys_, resource, parameters).status; !status)
-    return end_call(resource, number, {Kind::temporary, "", status.error().reason});
+    return end_call(resource, number, call, {Kind::temporary, "", status.error().reason});
   auto spec = assignment::hook_process(call, parameters, node_, root_);
   // By this variable, the next resource manager finds a hook that has outlived this one. With the plain resource
   // ID, the stop would wait for a hook that cannot be killed, and the node would be fenced.
@@ -136,36 +211,48 @@ void AddressAssigner::run_hook(const std::string& resource, std::uint64_t number
   hooks_[number] = callbacks_.run_child(loop_, std::move(spec), [=, this](const io::ChildResult& ended) {
     // The child must outlive its own callback.
     loop_.post([child = std::move(hooks_.extract(number).mapped())] {});
-    end_call(resource, number, assignment::hook_result(call, parameters, ended));
+    end_call(resource, number, call, assignment::hook_result(call, parameters, ended));
   });
 }
 
-void AddressAssigner::end_call(const std::string& resource, std::uint64_t number,
+void AddressAssigner::end_call(const std::string& resource, std::uint64_t number, assignment::Call call,
                                const assignment::HookResult& result) {
-  if (const auto found = entries_.find(resource); found != entries_.end() && found->second.call == number) {
-    found->second.call = 0;
-    auto& state = found->second.assignment;
+  if (auto* probe = find_probe(resource, number)) {
+    probe->call = 0;
+    probe->answered_self_at = result.answer == "self" ? std::optional(loop_.now()) : std::nullopt;
+    const bool had_failed = probe->route.access(loop_.now()) == assignment::Access::failed;
+    if (!had_failed && !result.reason.empty())
+      log::write(Level::warning, msg::general::context(resource, result.reason));
+    probe->route.on_result(call, result, loop_.now(), loop_.wall());
+  }
+  if (auto* entry = find_assignment(resource, number)) {
+    entry->call = 0;
+    auto& route = routes_.entries()[resource].route;
+    route.on_result(call, result, loop_.now(), loop_.wall());
+    auto& state = entry->assignment;
     const bool was_confirmed = state.is_confirmed();
     if (!result.reason.empty() && result.reason != state.error())
       log::write(Level::warning, msg::general::context(resource, result.reason));
-    const auto refusal = state.on_result(result, loop_.now(), ::randombytes_random());
+    const auto refusal = state.on_result(result, loop_.now(), ::randombytes_random(), route.number() != 0);
     if (state.is_confirmed() != was_confirmed)
       callbacks_.report(assignment_event(Level::notice, was_confirmed ? msg::via::not_confirmed(resource, node_)
                                                                       : msg::via::confirmed(resource, node_)));
     if (refusal) callbacks_.fail_resource(resource, *refusal);
   }
-  advance();
   publish();
+  advance();
 }
 
-void AddressAssigner::kill_hook(const Entry& entry) {
-  if (const auto hook = hooks_.find(entry.call); hook != hooks_.end()) hook->second->terminate();
+void AddressAssigner::kill_hook(std::uint64_t call) {
+  if (const auto hook = hooks_.find(call); hook != hooks_.end()) hook->second->terminate();
 }
 
 void AddressAssigner::forget(const std::string& resource) {
   const auto entry = entries_.extract(resource);
   if (entry.empty()) return;
-  kill_hook(entry.mapped());
+  kill_hook(entry.mapped().call);
+  if (const auto found = routes_.entries().find(resource); found != routes_.entries().end())
+    found->second.route.on_stop(loop_.now());
   next_publication_ = {};
 }
 
@@ -189,6 +276,7 @@ void AddressAssigner::alert(const Entry& entry) {
 /// It compares with the CIB each second, because a write can be refused, and an earlier process can have left a value.
 void AddressAssigner::publish() {
   next_publication_ = loop_.now() + 1s;
+  is_publication_due_ = false;
   if (!controller_.is_synced()) return;
   const auto& document = controller_.document();
   const std::string id =
@@ -203,9 +291,25 @@ void AddressAssigner::publish() {
                                 : msg::via::last_error(state.error()).text();
   }
   std::erase_if(wanted, [&](const auto& one) { return attributes::transient(document, id, one.first) == one.second; });
-  for (const auto& [name, value] : wanted)
-    callbacks_.feed(controller::ClientRequest{assigner_connection, ++last_request_,
-                                              controller::AttributeRequest{node_, name, value}});
+  WantedAttributes all;
+  for (auto& [name, value] : wanted) all[{node_, name}] = std::move(value);
+  routes_.reconcile(document, all);
+  send(std::move(all));
+}
+
+/// A write that is still on its way is repeated only after a second, although each change of the CIB leads here.
+void AddressAssigner::send(WantedAttributes wanted) {
+  auto earlier = std::exchange(sent_, wanted);
+  if (wanted.empty()) return publish_timer_.cancel();
+  if (loop_.now() >= resend_at_) {
+    earlier.clear();
+    resend_at_ = loop_.now() + 1s;
+  }
+  publish_timer_.at(resend_at_, [this] { publish_and_advance(); });
+  for (const auto& [key, value] : wanted)
+    if (const auto before = earlier.find(key); before == earlier.end() || before->second != value)
+      callbacks_.feed(controller::ClientRequest{assigner_connection, ++last_request_,
+                                                controller::AttributeRequest{key.first, key.second, value}});
 }
 
 }  // namespace relevo::resmgr

@@ -12,10 +12,12 @@
 #include "resmgr/controller/controller.hpp"
 #include "resmgr/daemon/agent_loader.hpp"
 #include "resmgr/daemon/agent_process.hpp"
+#include "resmgr/daemon/provider_routes.hpp"
 
 namespace relevo::resmgr {
 
-/// Calls a hook only while its address is active here and the node may renew its leases.
+/// Calls a hook only while the node may renew its leases. For an address that is not active here, it calls only
+/// `owner`.
 class AddressAssigner {
  public:
   struct Callbacks {
@@ -44,13 +46,23 @@ class AddressAssigner {
   };
 
   void advance();
-  void begin_call(const std::string& resource, Entry& entry, assignment::Call call);
-  void run_hook(const std::string& resource, std::uint64_t number, assignment::Call call);
-  void end_call(const std::string& resource, std::uint64_t number, const assignment::HookResult& result);
-  void kill_hook(const Entry& entry);
+  /// Returns when the next probe is due.
+  Instant begin_probes(std::size_t running);
+  /// Returns the number of the call.
+  std::uint64_t begin_call(const std::string& resource, const assignment::Parameters& parameters,
+                           assignment::Call call);
+  void run_hook(const std::string& resource, std::uint64_t number, assignment::Call call,
+                assignment::Parameters parameters);
+  void end_call(const std::string& resource, std::uint64_t number, assignment::Call call,
+                const assignment::HookResult& result);
+  [[nodiscard]] Entry* find_assignment(const std::string& resource, std::uint64_t call);
+  [[nodiscard]] ProviderRoutes::Entry* find_probe(const std::string& resource, std::uint64_t call);
+  void kill_hook(std::uint64_t call);
   void forget(const std::string& resource);
   void alert(const Entry& entry);
   void publish();
+  void publish_and_advance();
+  void send(WantedAttributes wanted);
 
   io::Loop& loop_;
   io::Root root_;
@@ -59,11 +71,14 @@ class AddressAssigner {
   Callbacks callbacks_;
   std::map<std::string, Entry> entries_;  ///< by resource
   std::set<std::string> stopping_, unmanaged_, secret_keys_;
-  bool is_allowed_ = false, has_majority_ = true;
+  bool is_allowed_ = false, has_majority_ = true, is_publication_due_ = false;
   std::uint64_t last_call_ = 0, last_request_ = 0;
-  Instant next_publication_{};
+  cib::Version cib_version_{};
+  ProviderRoutes routes_;
+  WantedAttributes sent_;  ///< the writes that the CIB does not show yet
+  Instant next_publication_{}, resend_at_{};
   std::map<std::uint64_t, std::shared_ptr<io::Child>> hooks_;  ///< by the number of the call
-  io::Timer timer_;
+  io::Timer timer_, publish_timer_;
   AgentEnvironment environment_;
   AgentLoader loader_;
 };

@@ -281,6 +281,10 @@ class ExplanationBuilder {
         return msg::explain::score_shutdown_lock();
       case ScoreCause::failed_unfencing:
         return msg::explain::score_failed_unfencing();
+      case ScoreCause::provider_route:
+        return msg::explain::score_provider_route();
+      case ScoreCause::provider_access:
+        return msg::explain::score_provider_access();
       case ScoreCause::node_kind:
         return msg::explain::score_node_type();
       case ScoreCause::primary:

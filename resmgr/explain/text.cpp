@@ -82,6 +82,10 @@ std::string_view cause_name(ScoreCause cause) {
       return "shutdown lock";
     case ScoreCause::failed_unfencing:
       return "failed unfencing";
+    case ScoreCause::provider_route:
+      return "provider route";
+    case ScoreCause::provider_access:
+      return "provider access";
     case ScoreCause::node_kind:
       return "kind of node";
     case ScoreCause::primary:

@@ -17,6 +17,7 @@
 #include "resmgr/forecast/known_defects.hpp"
 #include "resmgr/forecast/simulate_plan.hpp"
 #include "resmgr/forecast/status_writer.hpp"
+#include "resmgr/forecast/stranded_addresses.hpp"
 #include "resmgr/forecast/votes.hpp"
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/scheduler/scheduler.hpp"
@@ -410,6 +411,8 @@ class Predictor {
       others.erase(id);
       if (!others.empty()) result_.other_warnings.push_back(msg::prediction::promotion_dependents(list_of(others), id));
     }
+    for (auto& warning : stranding_warnings(before_, routed_address_moves(before_, result_.running)))
+      result_.other_warnings.push_back(std::move(warning));
     result_.has_quorum = cluster.quorum;
     result_.needs_arbiter = !cluster.quorum && rule_.needs_arbiter(members_);
     // A cluster whose last node has stopped has not lost quorum in any sense that matters.

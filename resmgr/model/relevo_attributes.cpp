@@ -69,6 +69,7 @@ const AttributeRow* find_attribute_row(AttributeKind kind, std::string_view name
       {node, "relevo-missed-fencing", other_resources},
       {node, "relevo-notifier-*", other_resources},
       {node, "relevo-power-on*", other_resources},
+      {node, "relevo-provider-*", other_resources},
       {node, "relevo-run-loaded", other_resources},
       {node, "relevo-safe-mode", other_resources},
       {node, "relevo-storage-lost", other_resources},

@@ -23,6 +23,7 @@
 #include "resmgr/cib/client_name.hpp"
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/cib/properties.hpp"
+#include "resmgr/forecast/stranded_addresses.hpp"
 #include "resmgr/explain/unusable_devices.hpp"
 #include "resmgr/fencer/fencer.hpp"
 #include "resmgr/manifest/state/rollback.hpp"
@@ -271,6 +272,7 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
     cluster.warnings.push_back(
         msg::status::probe_refused(probe.resource, probe.node, model::without_embedded_secrets(probe.reason)));
   for (auto& notice : cib::notices(document)) cluster.warnings.push_back(std::move(notice));
+  for (auto& warning : forecast::stranded_address_warnings(facts)) cluster.warnings.push_back(std::move(warning));
   const auto checks = check_results::read_results(facts);
   for (const auto& group : check_results::failing_everywhere(checks)) cluster.warnings.push_back(group.warning());
   put_witness_hazard(cluster, document);

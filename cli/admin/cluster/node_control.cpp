@@ -65,7 +65,7 @@ int control_this_node(const NodeRequest& request) {
       if (!request.force && stop_causes_reset(request.root)) return print_error(Error(msg::hosts::stop_resets_node()));
       if (const auto released = request.force ? Status{} : release_lockspaces(root); !released)
         return print_error(released.error());
-      warn_about_later_fences(request.root);
+      warn_about_stop(request.root);
       return supervisor::stop_local_node(root, request.if_running);
     case NodeAction::destroy:
       // Playbooks remove a whole cluster by running this command on every node, so only a person is refused.
@@ -154,7 +154,7 @@ int control_nodes(const NodeRequest& request) {
     if (!valid) return hostd::client::print_errors(valid.error());
     if (stops_nodes(request.action) && !request.force && stop_costs_quorum(request.root, *names))
       return refuse_quorum_loss(root);
-    if (request.action == NodeAction::stop) warn_about_later_fences(request.root, *names);
+    if (request.action == NodeAction::stop) warn_about_stop(request.root, *names);
   }
   if (request.action == NodeAction::status) return show_clusters(root, *names);
   // The operations are in the order of NodeAction.

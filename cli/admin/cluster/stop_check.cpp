@@ -7,6 +7,7 @@
 
 #include "cli/admin/witness/state.hpp"
 #include "cli/session/session.hpp"
+#include "cli/session/stranding_check.hpp"
 #include "cli/supervisor/ring.hpp"
 #include "cli/support/output.hpp"
 #include "common/io/local_time.hpp"
@@ -36,6 +37,13 @@ bool remaining_nodes_lack_quorum(const nlohmann::json& report, const std::vector
   return any_node_remains && votes < quorum.value("quorum", std::int64_t{0});
 }
 
+std::vector<forecast::SimulatedEvent> stops_of(const std::vector<std::string>& nodes) {
+  std::vector<forecast::SimulatedEvent> stops;
+  stops.reserve(nodes.size());
+  for (const auto& name : nodes) stops.push_back({forecast::EventKind::stop, name});
+  return stops;
+}
+
 bool is_alone(const supervisor::RingSummary& ring) { return ring.members.size() == 1 && !ring.missing.empty(); }
 
 }  // namespace
@@ -56,13 +64,10 @@ bool stop_costs_quorum(const std::string& prefix, std::vector<std::string> nodes
   const auto session = session::Session::open(source);
   if (!session) return remaining_nodes_lack_quorum(*report, nodes);
   const auto& cib = session->document();
-  std::vector<forecast::SimulatedEvent> stops;
-  stops.reserve(nodes.size());
-  for (const auto& name : nodes) stops.push_back({forecast::EventKind::stop, name});
   // The scheduler could crash this command in safe mode.
   const auto outcome = cib::has_notice(cib, cib::safe_mode_notice)
                            ? fail(UserMessage())
-                           : forecast::predict(cib, session->conditions(), stops);
+                           : forecast::predict(cib, session->conditions(), stops_of(nodes));
   return outcome ? outcome->costs_quorum() : remaining_nodes_lack_quorum(*report, nodes);
 }
 
@@ -87,12 +92,13 @@ bool stop_causes_reset(const std::string& prefix) {
          std::ranges::any_of(session->snapshot().private_attributes, needs_withdrawal);
 }
 
-void warn_about_later_fences(const std::string& prefix, std::vector<std::string> nodes) {
+void warn_about_stop(const std::string& prefix, std::vector<std::string> nodes) {
   // A resource manager that hangs, or a configuration that crashes the scheduler, must not prevent the stop.
   if (!supervisor::resmgr_answers(io::find_root(prefix))) return;
-  const auto session = session::Session::open_for_tool(prefix, "", 5s);
+  auto session = session::Session::open_for_tool(prefix, "", 5s);
   if (!session || cib::has_notice(session->document(), cib::safe_mode_notice)) return;
   if (nodes.empty()) nodes.push_back(session->snapshot().local_node);
+  session::warn_about_stranding(*session, {}, stops_of(nodes));
   const auto now = io::local_now();
   const auto cluster = scheduler::read_cluster_state(session->document(), now.at, now.utc_offset);
   // The history of the resources is lost when the last node stops.

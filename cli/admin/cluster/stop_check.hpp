@@ -18,8 +18,8 @@ namespace relevo::cli::cluster_admin {
 [[nodiscard]] bool stop_causes_reset(const std::string& prefix);
 
 /// Warns about each of `nodes` that would leave unmanaged resources running, and would be fenced when they are managed
-/// again. No `nodes` means this node.
-void warn_about_later_fences(const std::string& prefix, std::vector<std::string> nodes = {});
+/// again. Also warns about each virtual IP that would get no traffic on its next node. No `nodes` means this node.
+void warn_about_stop(const std::string& prefix, std::vector<std::string> nodes = {});
 
 /// Returns the resources that would be active on `node` after a clean stop, because the cluster does not manage them.
 /// For a node that has stopped, these are the resources that it has left running. Empty if the cluster is not running.

@@ -11,6 +11,7 @@
 #include "cli/commands/drill/runner.hpp"
 #include "cli/commands/drill/trial_drill.hpp"
 #include "cli/diagnosis/doctor/doctor.hpp"
+#include "cli/session/stranding_check.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/support/exit_codes.hpp"
 #include "cli/support/options.hpp"
@@ -175,6 +176,11 @@ int plan_and_perform(Request request, bool only_plan, bool skip_question) {
                               unique_id(session->snapshot().local_node), session->conditions());
   if (!plan) return refuse(plan.error().reason);
   print_plan(request, *plan);
+  if (request.kind == Kind::fence)
+    session::warn_about_stranding(*session, {}, {{forecast::EventKind::fence, plan->source}});
+  else
+    session::warn_about_stranding(
+        *session, {}, {{forecast::EventKind::location, request.resource + "=" + plan->target + ":INFINITY"}});
   if (only_plan) return exit_ok;
   if (!skip_question && ::isatty(STDIN_FILENO) != 1) return refuse(msg::drill::needs_confirmation());
   say("Running the checks of 'relevo doctor'...");

@@ -11,6 +11,7 @@
 #include "cli/plans/update/preview.hpp"
 #include "cli/plans/update/step.hpp"
 #include "cli/session/plan_footer.hpp"
+#include "cli/session/stranding_check.hpp"
 #include "cli/support/interrupt.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/process.hpp"
@@ -146,7 +147,12 @@ Status start(const Arguments& args, const Result<session::Session>& session, Rep
         one.returns.empty() ? "" : "\n     After its update: moves " + join(one.returns, ", ")));
   }
   say("Update order (reboot: {}):\n{}", reboot_names.at(static_cast<std::size_t>(run.reboot)), join(lines, "\n"));
-  if (!args.has("plan")) return launch(run, reports);
+  if (!args.has("plan")) {
+    if (auto current = session::Session::open({}))
+      for (const auto& one : *nodes)
+        session::warn_about_stranding(*current, {}, {{forecast::EventKind::standby, one.node}});
+    return launch(run, reports);
+  }
   session::print_plan_footer();
   return {};
 }

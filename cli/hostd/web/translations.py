@@ -74,7 +74,7 @@ SELECTION = {
     "scheduler": "*",
     "secret": "value_missing value_damaged key_missing",
     "self_fencing": "*",
-    "via": "confirmed not_confirmed meta_*",
+    "via": "confirmed not_confirmed routed_elsewhere meta_*",
     "service": "* !enabled_on_new_node",
     "service_lifecycle": "*",
     "service_ownership": "*",

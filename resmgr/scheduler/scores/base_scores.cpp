@@ -3,10 +3,12 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 
 #include "resmgr/scheduler/input/history_queries.hpp"
 #include "resmgr/scheduler/input/unfencing.hpp"
+#include "resmgr/scheduler/scores/provider_scores.hpp"
 
 namespace relevo::scheduler {
 namespace {
@@ -35,6 +37,7 @@ class BaseScoreBuilder {
     add_tickets();
     for (const auto n : this->nodes())
       if (is_passed_over(cluster_, cluster_.nodes[n])) add_failed_unfencing(n);
+    add_provider_scores();
     return std::move(result_);
   }
 
@@ -68,6 +71,7 @@ class BaseScoreBuilder {
   void add_fail_counts();
   [[nodiscard]] bool is_ignored(const FailCount& count) const;
   void add_tickets();
+  void add_provider_scores();
   void add_failed_unfencing(NodeIndex node);
   /// Returns, by node, whether any instance in the resource is active there.
   [[nodiscard]] std::vector<bool> active_nodes(ResourceIndex resource) const;
@@ -240,6 +244,14 @@ std::vector<bool> BaseScoreBuilder::active_nodes(ResourceIndex resource) const {
     for (const auto i : cluster_.resources[p].instances)
       for (const auto r : cluster_.instances[i].active) found[cluster_.histories[r].node.value] = true;
   return found;
+}
+
+/// Adds the score once for a group, because the sum for several addresses would reach INFINITY.
+void BaseScoreBuilder::add_provider_scores() {
+  std::set<std::pair<ResourceIndex, NodeIndex>> scored;
+  for (const auto& [address, node, is_routed] : provider_preferences(cluster_, result_.scores))
+    if (scored.emplace(top_of(cluster_, address), node).second)
+      add(address, node, is_routed ? ScoreCause::provider_route : ScoreCause::provider_access, provider_score);
 }
 
 /// Bans the resources whose ticket is not granted or is in standby.

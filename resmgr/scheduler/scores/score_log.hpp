@@ -27,6 +27,8 @@ enum class ScoreCause : std::uint8_t {
   shutdown_lock,        ///< The instance is locked to another node.
   node_kind,            ///< The resource cannot run on this kind of node. See can_run_on_node_kind().
   failed_unfencing,     ///< See is_passed_over().
+  provider_route,       ///< The provider routes the address to the node. See provider_preferences().
+  provider_access,      ///< The node reaches the provider of the address. See provider_preferences().
   primary,              ///< The placement of the primary `other`, through the colocation `cause` or a group or bundle.
   dependent,            ///< The weighted preference of the dependent `other`, through the colocation `cause`.
   member,               ///< The score of `other`, which is a child of this resource or a later member of its group.

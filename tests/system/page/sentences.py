@@ -22,10 +22,10 @@ WORDS = read_words(WEB, "en")
 PROBLEM_ID = re.compile(r'add_problem\(\s*"(\w+)"|\{"id", (?:\w+ \? )?"(\w+)"(?: : "(\w+)")?\}')
 # The warnings about the cluster are made in these files. The other messages in them are parts of those warnings.
 WARNING_SOURCES = ("resmgr/status/cluster_view.cpp", "resmgr/status/unfinished_commands.cpp", "resmgr/cib/notices.cpp",
-                   "resmgr/explain/verify_safety.cpp", "resmgr/check_results/results.cpp")
+                   "resmgr/explain/verify_safety.cpp", "resmgr/check_results/results.cpp", "resmgr/forecast/stranded_addresses.cpp")
 WARNING_PARTS = {"witness.cannot_claim", "witness.no_record", "witness.peer_has_claimed", "witness.held_by",
                  "quorum.votes", "quorum.waiting_for_all", "status.fencing_failed", "status.no_fence_device",
-                 "failing_check.answer_unknown", "failing_check.no_ping_reply"}
+                 "failing_check.answer_unknown", "failing_check.no_ping_reply", "via.move_strands", "via.move_may_strand"}
 
 
 def read_source(*paths: str) -> str:

@@ -1,1 +1,1 @@
-relevo_test(assignment SOURCES test_assignment.cpp DEPS relevo_resmgr_assignment relevo_resmgr_assignment_hook relevo_common_base)
+relevo_test(assignment SOURCES test_assignment.cpp test_route.cpp DEPS relevo_resmgr_assignment relevo_resmgr_assignment_hook relevo_common_base)
