@@ -152,6 +152,11 @@ Status check_routing(Routing& routing, session::Session* session, bool force) {
   return {};
 }
 
+void warn_about_other_owner(const Routing& routing, const std::string& node) {
+  if (!routing.via.hook.empty() && doctor::has_other_owner(io::find_root(""), node, routing.parameters))
+    print_warning(msg::via::taken_from_other_server(routing.parameters.at("ip")));
+}
+
 Status configure_routing(const Routing& routing, session::Session& session, bool is_preview,
                          edit::NewResource& resource) {
   resource.parameters = {{"ip", routing.parameters.at("ip")}};

@@ -96,7 +96,8 @@ bool is_incomplete(const cib::Document& document, const std::string& id) {
 /// Returns the exit code.
 int mark_complete(session::Session& session, const std::string& id) {
   if (const auto read = session.refresh(); !read) return print_error(read.error());
-  return commit_and_wait(session, edit::update_meta({session.document(), false, true}, id, {{incomplete_marker, ""}}));
+  return commit_and_wait(
+      session, [&] { return edit::update_meta({session.document(), false, true}, id, {{incomplete_marker, ""}}); });
 }
 
 /// Prints what `vip add` would do on a host without a cluster. Returns the exit code.
@@ -135,6 +136,7 @@ int add(const Arguments& args) {
   const bool is_first = cluster_admin::needs_setup();
   if (const auto checked = is_first ? check_routing(*routing, nullptr, false) : Status(); !checked)
     return hostd::client::print_errors(checked.error());
+  if (is_first && args.has("plan")) warn_about_other_owner(*routing, cluster_admin::host_name());
   if (is_first && args.has("plan")) return plan_first_address(address->ip);
   if (is_first && ::geteuid() != 0) return print_error({msg::vip_command::root_required(), ErrorKind::permission});
   if (is_first)
@@ -157,6 +159,7 @@ int add(const Arguments& args) {
   if (prepared) prepared = configure_routing(*routing, *session, args.has("plan"), wanted);
   if (!prepared && is_first) cluster_admin::destroy_cluster();
   if (!prepared) return hostd::client::print_errors(prepared.error());
+  if (!is_resumed) warn_about_other_owner(*routing, session->snapshot().local_node);
   bool is_refused = false;
   const auto create = [&](const cib::Document& document) {
     const edit::EditContext asked{document, args.has("force"), true};
@@ -284,7 +287,8 @@ int change_addresses(const Words& words,
   if (all.empty()) return print_error({msg::vip_command::no_addresses(), ErrorKind::not_found});
   for (const auto& one : all) {
     if (!address.empty() && one.address != address) continue;
-    if (const int code = commit_and_wait(*session, make_change(*session, one, server)); code != exit_ok) return code;
+    const auto derive = [&] { return make_change(*session, one, server); };
+    if (const int code = commit_and_wait(*session, derive); code != exit_ok) return code;
     if (auto refreshed = session->refresh(); !refreshed) return print_error(refreshed.error());
   }
   return show({});

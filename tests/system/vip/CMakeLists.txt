@@ -6,6 +6,9 @@ add_test(NAME system.vip.container COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/c
 foreach(part any_address probe hook hetzner digitalocean late_request)
   add_test(NAME system.vip.${part} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/routed.py ${part})
 endforeach()
+foreach(part killed_holder duplicate unreachable_api expired_token additions)
+  add_test(NAME system.vip.${part} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/served.py ${part})
+endforeach()
 get_property(vip_tests DIRECTORY PROPERTY TESTS)
 set_tests_properties(${vip_tests} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 240 LABELS system
   ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
