@@ -50,7 +50,7 @@ RUN_TESTS = python3 -B tests/support/run_tests.py --jobs $(JOBS) $(if $(LABS),--
   $(if $(ALLOWED_SKIPS),--allowed-skips $(ALLOWED_SKIPS))
 
 .PHONY: all build programs demo test quick soak soak-list soak-record search test-list test-services test-sanitizers build-sanitizers check-platforms install \
-  uninstall deb dist repo chaos web-packages web-check bench lint format verify clean help check-deps deps-moto deps-witness $(DEPS_TARGETS)
+  uninstall deb dist repo chaos web-packages web-check bench lint format verify clean help check-deps deps-moto deps-witness deps-kubelet $(DEPS_TARGETS)
 
 all: build
 
@@ -71,6 +71,13 @@ deps-witness:
 	  micromamba create --yes --quiet --prefix "$(WITNESS_SERVERS)" --override-channels --channel conda-forge minio-server=2025 nodejs=22; }
 	@[ -x "$(WITNESS_SERVERS)/bin/azurite-blob" ] || PATH="$(WITNESS_SERVERS)/bin:$$PATH" \
 	  npm install --global --ignore-scripts --loglevel=error --no-audit --no-fund --prefix "$(WITNESS_SERVERS)" azurite@3.37
+
+# The test of the static pod needs a kubelet, which Debian does not have.
+KUBELET = $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/relevo-tests/kubelet
+deps-kubelet:
+	@"$(KUBELET)/bin/kubelet" --version >/dev/null 2>&1 || { \
+	  command -v micromamba >/dev/null || { echo "Cannot install the kubelet: micromamba is missing. Install micromamba, or put kubelet in PATH." >&2; exit 1; }; \
+	  micromamba create --yes --quiet --prefix "$(KUBELET)" --override-channels --channel conda-forge kubernetes-node=1.34; }
 
 check-deps:
 	@$(DEPENDENCIES) check deps build
@@ -107,7 +114,7 @@ test-list: check-deps
 
 SOAK = python3 -B tests/soak/soak.py $(BUILD) --jobs $(if $(SERIAL),0,$(JOBS)) $(if $(SET),--set '$(SET)') $(if $(ONLY),--only '$(ONLY)')
 soak: deps-soak
-	-@$(MAKE) --no-print-directory --keep-going web-packages deps-moto deps-witness
+	-@$(MAKE) --no-print-directory --keep-going web-packages deps-moto deps-witness deps-kubelet
 	@$(CONFIGURE_WITH_TESTS)
 	@$(NINJA) -C $(BUILD) -j$(JOBS)
 	@$(SOAK) $(if $(RESTART),--restart) $(if $(KEEP_RESULTS),--keep)
@@ -288,6 +295,7 @@ help:
 	@echo "  make deps-peers       Install Pacemaker, Corosync, pcs and keepalived for comparison tests and benchmarks."
 	@echo "  make deps-moto        Install the AWS simulator moto from conda-forge in build/moto. Needs micromamba."
 	@echo "  make deps-witness     Install the storage servers MinIO and Azurite in ~/.cache/relevo-tests. Needs micromamba."
+	@echo "  make deps-kubelet     Install the kubelet from conda-forge in ~/.cache/relevo-tests. Needs micromamba."
 	@echo "  make deps-lint        Install the formatter and the linters."
 	@echo "  make deps-fuzz        Install the compiler for the fuzzers, and the model checker."
 	@echo "  make deps-search      Install the dependencies of 'make search'."

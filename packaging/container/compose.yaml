@@ -6,9 +6,11 @@ services:
     pull_policy: never
     restart: always
     network_mode: host
+    # Enable this line if run.yaml has a `process` check.
+    # pid: host
     read_only: true
     cap_drop: [ALL]
-    cap_add: [NET_ADMIN, NET_RAW]
+    cap_add: [NET_ADMIN, NET_RAW, SYS_NICE, IPC_LOCK]
     volumes:
-      - /etc/relevo:/etc/relevo:ro
-      - /var/lib/relevo-run:/var/lib/relevo-run
+      - /etc/relevo:/etc/relevo:ro,z
+      - /var/lib/relevo-run:/var/lib/relevo-run:z

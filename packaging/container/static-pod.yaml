@@ -7,17 +7,22 @@ metadata:
   namespace: kube-system
 spec:
   hostNetwork: true
+  # Enable this line if run.yaml has a `process` check.
+  # hostPID: true
   priorityClassName: system-node-critical
   containers:
     - name: relevo
       image: localhost/relevo:0.5.0
       imagePullPolicy: Never
+      # Without a request, a busy control plane delays the heartbeats, and two nodes can hold an address. Set no limit.
+      resources:
+        requests: {cpu: 100m}
       securityContext:
         readOnlyRootFilesystem: true
         allowPrivilegeEscalation: false
         capabilities:
           drop: [ALL]
-          add: [NET_ADMIN, NET_RAW]
+          add: [NET_ADMIN, NET_RAW, SYS_NICE, IPC_LOCK]
       volumeMounts:
         - {name: config, mountPath: /etc/relevo, readOnly: true}
         - {name: state, mountPath: /var/lib/relevo-run}

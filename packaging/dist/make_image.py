@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes a container image with `relevo run`, which `docker load`, `podman load` and `ctr images import` accept.
+"""Writes a container image with `relevo run`, which `docker load` and `podman load` accept. `ctr images import` needs it decompressed.
 
 usage: make_image.py PREFIX SYSTEM VERSION OUTPUT
 

@@ -111,8 +111,11 @@ STEPS_WITH_INPUTS = [
     Step("services.systemd_257", "python3 tests/platforms/debian13_services.py {build}", 2,
          inputs=("tests/platforms/debian13_services.py", "tests/platforms/enter", "tests/system/services", "cli/lab/booting.cpp", "packaging/systemd",
                  "resmgr/unit_guard", "cli/diagnosis/trial")),
-    # dist.image unpacks the same engine.
+    # services.kubelet and dist.image unpack the same engine.
     Step("services.docker", "tests/system/containers/run {build} docker", BUSY_LAB, "dist", inputs=("tests/system/containers",)),
+    Step("services.kubelet", "tests/system/containers/run {build} docker ../run/static_pod.py {build}", BUSY_LAB, "dist",
+         inputs=("packaging/container/static-pod.yaml", "packaging/dist/make_image.py", "tests/system/containers/run", "tests/system/run/static_pod.py",
+                 "tests/system/run/kubelet_hosts.py", "tests/system/run/image_hosts.py", "docs/guide/run.md")),
     Step("services.podman", "tests/system/containers/run {build} podman", BUSY_LAB, needs=("micromamba",), inputs=("tests/system/containers",)),
     Step("clients.debian13", f"{SYSTEM}/clients/debian13.py", 1,
          inputs=("tests/system/clients/*debian13*", "tests/cli/differential/make_debian13", "cli/compat/pacemaker")),

@@ -16,14 +16,23 @@ API_SERVER = """openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -n
     systemd-run --unit api openssl s_server -quiet -www -accept 127.0.0.1:6443 -cert /etc/api.pem"""
 
 
-def start_container(lab: Lab, node: str, directory: Path) -> None:
-    page = (SOURCE / "docs/guide/run.md").read_text()
-    text = textwrap.dedent(re.findall(r"```yaml\n(.*?) *```", page, re.DOTALL)[0]).replace("192.168.1.20/24", f"{VIP}/16")
+def manual_block(language: str, text: str) -> str:
+    """Returns the first code block of the manual page that contains the text."""
+    blocks: list[str] = re.findall(rf"```{language}\n(.*?) *```", (SOURCE / "docs/guide/run.md").read_text(), re.DOTALL)
+    return textwrap.dedent(next(block for block in blocks if text in block))
+
+
+def write_files(lab: Lab, node: str) -> None:
+    text = manual_block("yaml", "6443").replace("192.168.1.20/24", f"{VIP}/16")
     write_file(lab, node, "/etc/relevo/run.yaml", text.replace("192.168.1.", "172.31.0.").replace("node1", "nodo1").replace("node2", "nodo2").replace("node3", "nodo3"))
     write_file(lab, node, "/etc/relevo/authkey", KEY, "600")
+
+
+def start_container(lab: Lab, node: str, directory: Path) -> None:
+    write_files(lab, node)
     shell(lab, node, "rm -f /etc/systemd/system/docker.service")
     write_file(lab, node, "/etc/systemd/system/docker.service", DOCKER_DAEMON)
-    commands = re.findall(r"```sh\n(.*?)```", page, re.DOTALL)[0].replace("docker ", f"{PROGRAM} ")
+    commands = manual_block("sh", "docker load").replace("docker ", f"{PROGRAM} ")
     shell(lab, node, f"{API_SERVER}; systemctl start dbus; systemctl daemon-reload; systemctl start docker; cd {directory}\n{commands}")
 
 
