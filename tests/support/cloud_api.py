@@ -24,6 +24,7 @@ class Server:
     name: str
     public: str
     private: str
+    has_gpu: bool = False
 
 
 @dataclass
@@ -230,7 +231,7 @@ class CloudApi:
         if request.path.startswith("/v2/droplets"):
             droplets = [{"id": s.id, "name": s.name, "region": {"slug": "ams3"},
                          "networks": {"v4": [{"ip_address": s.public, "type": "public"}, {"ip_address": s.private, "type": "private"}]}}
-                        for s in self.servers]
+                        for s in self.servers if request.path != "/v2/droplets" or s.has_gpu == (request.query.get("type") == "gpus")]
             if request.path != "/v2/droplets":
                 return next(((200, {"droplet": d}) for d in droplets if request.path.endswith(f"/{d['id']}")), error(404))
             items, following = self._page(request, droplets, 200)

@@ -77,8 +77,8 @@ Result<Listing> read_all(HookIo& io, const Collection& collection) {
   Listing listing;
   while (++listing.pages <= page_limit) {
     // The URL of the next page is never taken from a reply, because the token would go to that URL.
-    const auto reply = request(
-        io, fmt::format("/{}/{}?page={}&per_page={}", collection.version, field, listing.pages, collection.page_size));
+    const auto reply = request(io, fmt::format("/{}/{}?page={}&per_page={}{}", collection.version, field, listing.pages,
+                                               collection.page_size, collection.filter));
     if (!reply) return pass(reply.error());
     const auto& page = *reply;
     if (!page[field].is_array()) return invalid_reply(field);

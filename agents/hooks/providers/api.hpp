@@ -24,6 +24,7 @@ struct Collection {
   const char* version;
   const char* name;
   int page_size;
+  const char* filter = "";  ///< further query parameters of the list, each preceded by `&`
 };
 
 /// The objects of all pages. Each has an ID.

@@ -6,6 +6,8 @@ namespace relevo::hooks {
 namespace {
 
 constexpr Collection droplets{"v2", "droplet", 200};
+/// The default list omits these Droplets.
+constexpr Collection gpu_droplets{"v2", "droplet", 200, "&type=gpus"};
 
 /// A Droplet also lists its reserved IP, as a further public address. That address counts least, because another host
 /// can have it too. A private address is unique only within its VPC.
@@ -40,7 +42,9 @@ Result<std::string> run_digitalocean(const Call& call, Cache& cache, HookIo& io)
   if (owner == 0 && !reserved["droplet"].is_null()) return invalid_reply("reserved_ip.droplet");
   if (call.verb == Verb::owner && cache.server != 0) return owner_text(owner, cache);
 
-  const auto servers = identify(io, droplets, droplet_score, call, cache);
+  auto servers = identify(io, droplets, droplet_score, call, cache);
+  if (!servers && servers.error().reason.is(msg::provider_hook::server_not_found))
+    servers = identify(io, gpu_droplets, droplet_score, call, cache);
   if (!servers) return pass(servers.error());
   if (call.verb == Verb::owner) return owner_text(owner, cache);
   if (auto same = check_region(call.address, reserved["region"]["slug"], servers->own["region"]["slug"]); !same)

@@ -41,6 +41,13 @@ def reads_all_pages(api: CloudApi, hook: Hook, address: str) -> None:
     moves_within_budget(api, hook, address)
 
 
+def finds_a_gpu_droplet(api: CloudApi, hook: Hook) -> None:
+    next(server for server in api.servers if server.name == "n1").has_gpu = True
+    hook.succeeds("n1", "assign", RESERVED)
+    hook.succeeds("n1", "owner", RESERVED, "self")
+    hook.succeeds("n2", "owner", RESERVED, "other")
+
+
 def recovers_from_a_bad_cache(api: CloudApi, hook: Hook, address: str) -> None:
     hook.succeeds("n1", "assign", address)
     api.floating.reverse()
@@ -137,6 +144,8 @@ def story(net: Network) -> None:
     for general_test in handles_slow_actions, uses_proxy_and_tls:
         with project(net, "hetzner") as (api, hook):
             general_test(api, hook)
+    with project(net, "digitalocean") as (api, hook):
+        finds_a_gpu_droplet(api, hook)
 
 
 main(story, "hk")
