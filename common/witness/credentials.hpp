@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/base/result.hpp"
 #include "common/base/time.hpp"
@@ -35,8 +36,10 @@ Result<StoreFiles> select_files(std::string_view location,
 /// A key for S3.
 struct AccessKey {
   std::string id{}, secret{}, session_token{};
+  std::string guessed_profile{};  ///< the profile with the key, if the file has several and that one is not `default`
 };
-/// Parses the format of AWS's `credentials` file. It uses the profile `default`, or the only one.
+/// Parses the format of AWS's `credentials` file. It uses the profile `default`, or the only one that has a key.
+/// It also accepts shell variables, the CSV file of the AWS console, and the JSON output of `aws` and of MinIO.
 Result<AccessKey> parse_access_key(std::string_view text);
 
 /// A shared access signature for Azure.
@@ -44,13 +47,15 @@ struct SasToken {
   std::string query{};
   std::optional<WallTime> expires{};
 };
-/// Parses a token, or a URL whose query is one.
+/// Parses a token, a URL whose query is one, a connection string, or the assignment of one of those to a variable.
 Result<SasToken> parse_sas_token(std::string_view text);
 
 /// Valid credentials of any format.
 struct Credentials {
   std::string text{};  ///< what a node installs. Of an AWS file it is only the key in use, and not the other profiles
   std::optional<WallTime> expires{};
+  bool is_temporary = false;  ///< an access key that expires at an unknown time
+  std::vector<UserMessage> warnings{};
 };
 /// Checks the content of a file with credentials.
 Result<Credentials> read_credentials(config::CredentialFormat format, std::string_view text);

@@ -129,6 +129,7 @@ struct WitnessFacts {
   std::int64_t checked_ms_ago = 0;
   UserMessage credentials_error{};
   std::int64_t token_expiry = 0;  ///< of a SAS token, in seconds since 1970; 0 if unknown
+  bool has_temporary_key = false;
 };
 
 /// Everything that one host reports.

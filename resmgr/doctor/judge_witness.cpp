@@ -1,5 +1,6 @@
 // The check `cluster.witness`. It uses the last cycle of each node, and sends no request to the store.
 #include "common/message/codes/witness_report.hpp"
+#include "common/message/codes/witness_store.hpp"
 #include "resmgr/doctor/areas.hpp"
 
 namespace relevo::doctor {
@@ -17,6 +18,8 @@ void judge_witness(const Input& input, Findings& out) {
     if (!facts.credentials_error.empty()) add(true, facts.credentials_error, text::fix_credentials());
     if (const auto left = facts.token_expiry - input.now.at.seconds; facts.token_expiry != 0 && left < expiry_notice)
       add(left <= 0, left <= 0 ? text::token_expired() : text::token_expires(left / day + 1), text::fix_credentials());
+    if (facts.has_temporary_key)
+      add(false, msg::witness_store::key_temporary(), msg::witness_store::fix_key_temporary());
     if (facts.state.empty()) continue;  // other checks report a stopped node
     const bool is_ready = facts.state == "ready";
     if (!facts.trouble.empty())

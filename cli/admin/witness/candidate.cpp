@@ -126,6 +126,7 @@ Result<Candidate> read_candidate(const io::Root& root, const config::ClusterConf
     return fail(ErrorKind::invalid, text::file_of_other_store(option));
   const auto credentials = witness::read_credentials(type.credentials, out.credentials);
   if (!credentials) return in_context(credentials.error(), option);
+  out.warnings = credentials->warnings;
   out.credentials = witness::with_location(credentials->text, config.location);
   return out;
 }

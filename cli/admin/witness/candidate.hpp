@@ -30,8 +30,9 @@ struct WitnessOptions {
 /// A witness that has not been tested yet.
 struct Candidate {
   config::WitnessConfig config{};
-  std::string credentials{}, ca{};  ///< the content of the files
-  bool is_new = true;               ///< the cluster does not use this location yet
+  std::string credentials{}, ca{};      ///< the content of the files
+  bool is_new = true;                   ///< the cluster does not use this location yet
+  std::vector<UserMessage> warnings{};  ///< about the credentials
 };
 
 /// Checks the options and reads the files. For the location that is in use, an omitted option keeps its value.

@@ -9,10 +9,10 @@
 #include "cli/admin/sbd/settings.hpp"
 #include "cli/diagnosis/doctor/agents.hpp"
 #include "cli/diagnosis/doctor/hosts.hpp"
-#include "cli/session/stored_secrets.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/prompt.hpp"
 #include "common/base/text.hpp"
+#include "common/config/saved_secret.hpp"
 #include "common/config/witness_stores.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/cloud.hpp"
@@ -91,23 +91,24 @@ Result<NodeValues> values_by_node(const std::vector<std::string>& given, const c
   return values;
 }
 
-Result<std::string> read_secret_file(const std::string& path) {
+Result<std::string> read_secret_file(const std::string& path, bool is_api_token = false) {
   auto content = io::read_file(path == "-" ? "/dev/stdin" : path, 64U << 10);
   if (!content) return content;
-  auto secret = session::secret_from_file(*content);
-  secret.erase(secret.find_last_not_of("\r\n") + 1);
-  if (secret.empty() || secret.find_first_of(std::string("\r\n\0", 3)) != std::string::npos)
-    return fail(ErrorKind::invalid, text::secret_file_invalid(path));
-  return secret;
+  const auto secret = is_api_token ? config::api_token_in(*content) : config::password_in(*content);
+  if (!secret) return fail(ErrorKind::invalid, text::secret_file_invalid(path));
+  return *secret;
 }
 
 /// Reads each file once, because a pipe cannot be read again.
-Result<NodeValues> read_passwords(const SetupOptions& options, const Situation& situation) {
+Result<NodeValues> read_passwords(const SetupOptions& options, const Situation& situation,
+                                  const fencing_plan::DeviceType& type) {
+  // These providers generate the secret, so quotes or a variable's name cannot be a part of it.
+  const bool is_api_token = type.name == "hetzner" || type.name == "aws";
   auto passwords = values_by_node(options.password_files, "--password-file", situation);
   if (!passwords) return passwords;
   std::map<std::string, Result<std::string>> files;
   for (auto& [node, value] : *passwords) {
-    if (!files.contains(value)) files.emplace(value, read_secret_file(value));
+    if (!files.contains(value)) files.emplace(value, read_secret_file(value, is_api_token));
     const auto& password = files.at(value);
     if (!password) return pass(password.error());
     value = *password;
@@ -355,7 +356,7 @@ Status apply_values(const Result<NodeValues>& values, const std::vector<std::str
 Status collect_access(const Situation& situation, const SetupOptions& options, fencing_plan::Devices& devices) {
   const auto& type = *devices.type;
   auto& nodes = devices.nodes;
-  const auto passwords = read_passwords(options, situation);
+  const auto passwords = read_passwords(options, situation, type);
   auto valid = apply_values(values_by_node(options.addresses, "--address", situation), options.addresses,
                             &Access::address, nodes);
   if (valid)
@@ -492,6 +493,7 @@ Status collect_witness(const io::Root& root, const Situation& situation, witness
   if (!candidate) return pass(candidate.error());
   if (existing && candidate->is_new)
     return fail(ErrorKind::exists, msg::witness_command::witness_exists(existing->location));
+  for (const auto& warning : candidate->warnings) print_warning(warning);
   plan.witness = *candidate;
   return {};
 }

@@ -34,6 +34,7 @@ int witness_add(const Arguments& args) {
     return witness_admin::read_candidate(root, cluster, witness_admin::options_of(args, operands[0], operands[1]));
   });
   if (!candidate) return print_error(candidate.error());
+  for (const auto& warning : candidate->warnings) print_warning(warning);
   return run_to_end([&] { return witness_admin::add_witness(root, *candidate).map([](const auto&) {}); });
 }
 

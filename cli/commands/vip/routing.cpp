@@ -14,6 +14,7 @@
 #include "cli/session/address_conflicts.hpp"
 #include "cli/session/stored_secrets.hpp"
 #include "cli/support/output.hpp"
+#include "common/config/saved_secret.hpp"
 #include "common/io/file.hpp"
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/via.hpp"
@@ -35,10 +36,9 @@ Result<std::string> read_token(const std::string& path) {
   constexpr std::size_t max_size = 4096;
   const auto content = io::read_file(path == "-" ? "/dev/stdin" : path, max_size);
   if (!content) return pass(content.error());
-  std::string token(trim(session::secret_from_file(*content)));
-  if (token.empty() || std::ranges::any_of(token, [](unsigned char c) { return c <= ' ' || c > '~'; }))
-    return fail(ErrorKind::invalid, msg::via::token_file_invalid(path));
-  return token;
+  const auto token = config::api_token_in(*content);
+  if (!token) return fail(ErrorKind::invalid, msg::via::token_file_invalid(path));
+  return *token;
 }
 
 Result<net::Place> local_place(const std::map<std::string, std::string>& parameters) {

@@ -51,7 +51,9 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ClosedPorts, kind, place, is_udp, ranges)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FirewallFacts, is_unknown, closed)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Installed, is_known, packages, files)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StartFacts, evidence, trial_error, installed)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(WitnessFacts, state, trouble, checked_ms_ago, credentials_error, token_expiry)
+// An earlier release does not send `has_temporary_key`.
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(WitnessFacts, state, trouble, checked_ms_ago, credentials_error,
+                                                token_expiry, has_temporary_key)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ResourceInventory, is_known, named_files, certificates, accounts, awaits_file_system,
                                    closed_probe_port, probe_port_remedy)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RouteFacts, destination, prefix, gateway, interface, source, is_direct, is_dynamic)

@@ -97,6 +97,7 @@ Status check_witness_credentials(const io::Root& root, const config::DeviceConfi
   const auto credentials = witness::read_credentials(format, files->credentials);
   if (!credentials) return pass(credentials.error());
   facts.token_expiry = credentials->expires.value_or(WallTime{}).seconds;
+  facts.has_temporary_key = credentials->is_temporary;
   struct stat file{};
   if (::stat(path.c_str(), &file) == 0 && (file.st_uid != ::geteuid() || (file.st_mode & (S_IRWXG | S_IRWXO)) != 0))
     return fail(msg::witness_report::credentials_exposed(path));

@@ -2,6 +2,7 @@
 #include <cstdint>
 #include <cstdlib>
 
+#include "common/config/saved_secret.hpp"
 #include "membership/witnessd/reply.hpp"
 #include "membership/witnessd/signature.hpp"
 
@@ -12,6 +13,12 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   // These values become parts of a request line or of a header.
   if (const auto key = parse_access_key(text); key && key->id.find_first_of(" \r\n") != std::string::npos) std::abort();
   if (const auto sas = parse_sas_token(text); sas && sas->query.find_first_of(" \r\n") != std::string::npos)
+    std::abort();
+  if (const auto token = relevo::config::api_token_in(text);
+      token && token->find_first_of(" \r\n") != std::string::npos)
+    std::abort();
+  if (const auto password = relevo::config::password_in(text);
+      password && password->find_first_of("\r\n") != std::string::npos)
     std::abort();
   if (object_url("https://host/" + text, "a/b").find_first_of(" \r\n?#") != std::string::npos) std::abort();
   if (const auto job = decode_job(bytes); job && !decode_job(encode(*job))) std::abort();

@@ -40,7 +40,17 @@ TEST_CASE("A key file is read as people save it") {
       as<std::string>{}, "\xEF\xBB\xBF[default]\r\naws_access_key_id=id\r\naws_secret_access_key = a/b= # new\r\n",
       "; witness\n[cluster]\n\taws_access_key_id = id\nregion = x\naws_secret_access_key = a/b=",
       "[old]\naws_access_key_id = x\n[ default ]\naws_access_key_id = id\naws_secret_access_key = a/b=\n",
-      "export AWS_ACCESS_KEY_ID=\"id\"\nexport AWS_SECRET_ACCESS_KEY='a/b='\n"));
+      "export AWS_ACCESS_KEY_ID=\"id\"\nexport AWS_SECRET_ACCESS_KEY='a/b='\n",
+      "\xEF\xBB\xBF"
+      "Access key ID,Secret access key\r\nid,a/b=\r\n",
+      "\"Access key ID\";\"Secret access key\"\n\"id\";\"a/b=\"",
+      "User name,Password,Access key ID,Secret access key,Console login "
+      "link\nwitness,\"x,\"\"y\",id,a/b=,https://host\n",
+      "AWSAccessKeyId=id\r\nAWSSecretKey=a/b=", "$Env:AWS_ACCESS_KEY_ID=\"id\"\n$Env:AWS_SECRET_ACCESS_KEY=\"a/b=\"\n",
+      "{\n \"AccessKey\": {\n \"UserName\": \"w\",\n \"AccessKeyId\": \"id\",\n \"SecretAccessKey\": \"a\\/b=\"\n "
+      "}\n}\n",
+      R"({"url":"https://host","accessKey":"id","secretKey":"a/b=","api":"s3v4"})",
+      "[default]\naccess_key = x\nsecret_key = y\n[a]\naws_access_key_id = id\naws_secret_access_key = a/b=\n"));
   REQUIRE(key);
   CHECK(key->id + " " + key->secret == "id a/b=");
 }
@@ -50,12 +60,42 @@ TEST_CASE("An incomplete or ambiguous key file is refused") {
   CHECK(parse_access_key("[a]\naws_access_key_id=1\n[b]\naws_access_key_id=2\n")
             .error()
             .reason.is(msg::witness_store::several_profiles));
+  CHECK_FALSE(
+      parse_access_key(GENERATE("Access key ID,Secret access key\n", "Access key ID,Secret access key\na,b\nc,d\n",
+                                "Access key ID,Secret access key\nx,a,b\n",
+                                R"({"a":{"accessKey":"1","secretKey":"2"},"b":{"accessKey":"3","secretKey":"4"}})",
+                                R"({"accessKey":"1","secretKey":"2)")));
+}
+
+TEST_CASE("A key of another profile, a temporary key and a token without an expiry each get a warning") {
+  const std::string key = "aws_access_key_id = id\naws_secret_access_key = secret\n";
+  const auto read = [](const std::string& text) {
+    return read_credentials(config::CredentialFormat::access_key, text).value();
+  };
+  CHECK(read("[witness]\n" + key).warnings.empty());
+  CHECK(read("[default]\n" + key + "[other]\nregion = x\n").warnings.empty());
+  for (const auto* other : {"[default]\ncredential_process = /bin/false\n", "[default]\n", "[sso]\nsso_session = x\n"})
+    CHECK(read(other + ("[billing]\n" + key)).warnings == std::vector{msg::witness_store::profile_guessed("billing")});
+  const auto temporary = read(key + "aws_session_token = token\n");
+  CHECK(temporary.warnings.size() == 1);
+  CHECK(read(temporary.text).is_temporary);
+  CHECK(read_credentials(config::CredentialFormat::sas_token, "si=policy&sig=a").value().warnings.size() == 1);
+}
+
+TEST_CASE("A SAS token expires with its user delegation key, and its first field is no variable") {
+  CHECK(parse_sas_token("ske=1970-01-02&se=1970-01-03&sig=a").value().expires == WallTime{86'400});
+  CHECK(parse_sas_token("ske=1970-01-03&se=1970-01-02&sig=a").value().expires == WallTime{86'400});
+  for (const auto* query : {"sig=abc=&sv=1", "rscd=attachment;filename=a&sig=b", "sv=1&sig=abc="})
+    CHECK(parse_sas_token(query).value().query == query);
 }
 
 TEST_CASE("A SAS token is read with its quotes or its URL") {
   const std::string query = "se=1970-01-02T01%3A00%3A05Z&sig=a%2Bb";
-  const auto token = parse_sas_token(
-      GENERATE_COPY(as<std::string>{}, query, "\"?" + query + "\"\r\n", "https://host/container?" + query));
+  const auto token = parse_sas_token(GENERATE_COPY(
+      as<std::string>{}, query, "\"?" + query + "\"\r\n", "https://host/container?" + query, "SAS_TOKEN=" + query,
+      "export AZURE_STORAGE_SAS_TOKEN='?" + query + "'\n", "url = \"https://host/container?" + query + "\"",
+      "BlobEndpoint=https://host/;SharedAccessSignature=" + query,
+      "CONNECTION=\"SharedAccessSignature=" + query + ";BlobEndpoint=https://host/\"\r\n"));
   REQUIRE(token);
   CHECK(token->query == query);
   CHECK(token->expires == WallTime{90'005});
