@@ -5,6 +5,7 @@
 
 #include "cli/support/dmi.hpp"
 #include "common/config/cluster_config.hpp"
+#include "common/config/other_clouds.hpp"
 #include "common/io/file.hpp"
 #include "common/io/root.hpp"
 #include "common/message/codes/session.hpp"
@@ -14,6 +15,11 @@
 
 namespace relevo::cli::session {
 namespace {
+
+const config::Cloud* provider_of_host(const io::Root& root) {
+  if (const auto* cloud = local_cloud(root)) return cloud;
+  return config::detect_other_cloud([&root](std::string_view file) { return read_dmi(root, file); });
+}
 
 /// The timeout of the ARP probe. A reply normally takes a millisecond or two, and the rest allows for a busy host.
 constexpr std::chrono::milliseconds arp_probe_timeout{60};
@@ -44,8 +50,8 @@ UserMessage describe_reserved(const Address& ip, std::uint8_t prefix) {
 
 edit::vip::HostFactsReader local_host_facts() {
   // One Host reads the interfaces and the routes once for all addresses.
-  return [cloud = local_cloud(io::find_root("")), host = std::make_shared<net::Host>()](const Address& ip,
-                                                                                        const std::string& nic) {
+  return [cloud = provider_of_host(io::find_root("")), host = std::make_shared<net::Host>()](const Address& ip,
+                                                                                             const std::string& nic) {
     return edit::vip::HostFacts(cloud,
                                 host->find_interface(ip, nic.substr(0, nic.find(':')), std::nullopt).has_value());
   };
@@ -54,7 +60,7 @@ edit::vip::HostFactsReader local_host_facts() {
 edit::AddressProbe address_checker(const std::string& root) {
   return [root](const edit::AddressRequest& request) {
     edit::AddressProbeResult result;
-    result.cloud = local_cloud(io::find_root(root));
+    result.cloud = provider_of_host(io::find_root(root));
     result.owner = owner_among_nodes(root, request.ip);
     if (!result.owner.empty()) return result;
     // The interface name may include an address label, as in `eth0:1`.

@@ -111,10 +111,16 @@ std::string password_parameter(const DeviceType& type, const edit::Pairs& parame
   return "password";
 }
 
+std::string agent_instance_id(const DeviceType& type, const Host& host) {
+  // fence_hetzner_cloud finds a server only by its name or its IP address.
+  if (type.name == "hetzner") return {};
+  return host.cloud != nullptr && host.cloud->name == type.name ? host.instance_id : "";
+}
+
 std::string cloud_machine(const DeviceType& type, const std::string& node, const Host& host) {
   // fence_gce lists only one zone, and lists numbers that it cannot look up.
   if (type.name == "google") return short_name(node);
-  return host.cloud != nullptr && host.cloud->name == type.name ? host.instance_id : "";
+  return agent_instance_id(type, host);
 }
 
 edit::Pairs device_parameters(const Devices& devices, const Access& access) {
@@ -216,7 +222,7 @@ std::vector<UserMessage> device_warnings(const Devices& devices, const Hosts& ho
       warnings.push_back(msg::fencing_change::bmc_unverified(access.node, host.bmc_address, access.address));
   }
   if (devices.type->name == "vmware") warnings.push_back(msg::fencing_setup::name_unverified());
-  if (devices.type->name == "azure" || devices.type->name == "google")
+  if (devices.type->name == "azure" || devices.type->name == "google" || devices.type->name == "hetzner")
     warnings.push_back(msg::cloud::name_unverified());
   if (devices.type->uses_tls && !has_parameter(devices, "ssl_secure"))
     warnings.push_back(msg::fencing_change::certificate_never_verified(devices.type->agent));

@@ -74,6 +74,9 @@ struct Devices {
 /// Returns the same for a configured device.
 [[nodiscard]] std::string password_parameter(const DeviceType& type, const edit::Pairs& parameters);
 
+/// Returns the provider's ID of the host if the agent accepts it as `plug`, or else an empty string.
+[[nodiscard]] std::string agent_instance_id(const DeviceType& type, const Host& host);
+
 /// Returns the name by which a cloud's agent selects the node, or an empty string if the agent must list the machines.
 [[nodiscard]] std::string cloud_machine(const DeviceType& type, const std::string& node, const Host& host);
 

@@ -46,8 +46,7 @@ Access access_from(const DeviceType& type, const std::string& node, const edit::
 void use_identity_of(const Host& host, const DeviceType& type, Access& access) {
   const bool has_uuid = access.machine.size() == host.uuid.size() && std::ranges::count(access.machine, '-') == 4;
   if (type.uses_ssh && has_uuid && !equals_ignoring_case(access.machine, host.uuid)) access.machine = host.uuid;
-  if (host.cloud != nullptr && host.cloud->name == type.name && !host.instance_id.empty())
-    access.machine = host.instance_id;
+  if (auto id = agent_instance_id(type, host); !id.empty()) access.machine = std::move(id);
   // A host reports only the IPv4 address of its BMC.
   const bool is_ipv4 = parse_ip(access.address) && access.address.find(':') == std::string::npos;
   if (!type.is_hypervisor && is_ipv4 && !host.bmc_address.empty()) access.address = host.bmc_address;

@@ -5,6 +5,7 @@
 
 #include "common/base/text.hpp"
 #include "common/config/cloud.hpp"
+#include "common/config/other_clouds.hpp"
 #include "common/message/codes/cloud.hpp"
 #include "common/message/codes/via.hpp"
 #include "common/message/codes/vip_command.hpp"
@@ -66,7 +67,10 @@ Result<NewAddress> new_address(const AddressSettings& settings, const HostFacts&
   std::vector<UserMessage> warnings;
   // An address on the loopback interface does not rely on ARP.
   const bool assumes_arp = settings.via.empty() && settings.nic != "lo";
-  if (assumes_arp && host.cloud != nullptr && !host.cloud->via.empty()) {
+  const bool is_routed_cloud = assumes_arp && host.cloud != nullptr && !host.cloud->via.empty();
+  const bool may_have_arp = is_routed_cloud && config::is_other_cloud(*host.cloud);
+  if (may_have_arp) warnings.push_back(msg::cloud::arp_usually_ignored(host.cloud->title, address.text));
+  if (is_routed_cloud && !may_have_arp) {
     if (refusal != Refusal::never) return fail(ErrorKind::invalid, cloud_refusal(*host.cloud, address));
     warnings.push_back(msg::cloud::arp_may_not_move(host.cloud->title, address.text));
   } else if (assumes_arp && !host.has_subnet && settings.nic.empty()) {

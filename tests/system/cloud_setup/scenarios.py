@@ -19,6 +19,7 @@ FIRMWARE = {"aws": "echo Amazon EC2 > sys_vendor; echo i-0abc$n > board_asset_ta
             "hetzner": "echo Hetzner > sys_vendor; echo 470$n > product_serial",
             "openstack": "echo OpenStack Nova > product_name; echo 00000000-0000-4000-8000-00000000000$n > product_uuid",
             "scaleway": "echo Scaleway > sys_vendor",
+            "oracle": "echo QEMU > sys_vendor; echo OracleCloud.com > chassis_asset_tag",
             "none": "echo Microsoft Corporation > sys_vendor"}
 CONFIG = "/etc/corosync/corosync.conf"
 SECRET = "lab-only-cloud-key"
@@ -108,6 +109,8 @@ def quick_start() -> None:
             move_to(lab, provider)
             for command in ("vip add", "service add nginx --vip"):
                 shell(lab, f"relevo {command} {VIP}/16", f"relevo vip add {VIP} --via {via}", "--via arp", code=1)
+        move_to(lab, "oracle")
+        shell(lab, "relevo vip add 198.51.100.101", "Oracle Cloud", "--via hook:PATH")
 
 
 def timers() -> None:
@@ -146,9 +149,10 @@ def agents() -> None:
         expect_token(lab, "5000")
         shell(lab, "rm /run/agent-denied", node="nodo2")
         key = "--password-file /run/key"
+        shell(lab, f"printf 'export HCLOUD_TOKEN=\"{SECRET}\"\\n  \\n' > /run/token")
         for provider, options, wanted in (
                 ("aws", f"--option region=eu-west-1 --user AKID {key}", f"plug=i-0abc1 access_key=AKID secret_key={SECRET}"),
-                ("hetzner", key, f"plug=4701 api_token={SECRET}"),
+                ("hetzner", "--password-file /run/token", f"plug=nodo1 api_token={SECRET}"),
                 ("openstack", f"--user u {key} --option auth_url=https://keystone.invalid --option project_name=p", f"password={SECRET}"),
                 ("azure", "", "plug=nodo1 msi=true"),
                 ("google", "", "plug=nodo1 method=onoff")):

@@ -20,6 +20,10 @@ esac
 echo "${0##*/} $input" >> /run/agent-calls
 sleep 1
 if [ -e /run/agent-denied ]; then echo "Failed: access denied" >&2; exit 1; fi
+# fence_hetzner_cloud cannot look up the ID of a server.
+case "$0 $input" in
+  *hetzner*plug=[0-9]*) echo "Failed: Unable to obtain correct plug status or plug is not available" >&2; exit 1 ;;
+esac
 case $input in
   *action=list*) printf '%s,\n' nodo1 nodo2 nodo3 mail ;;
   *action=status*) echo "Status: ON" ;;

@@ -1,7 +1,7 @@
 // Tests for the rules for subnets and clouds that apply to every new virtual IP.
 #include <catch2/catch.hpp>
 
-#include "common/config/cloud.hpp"
+#include "common/config/other_clouds.hpp"
 #include "common/message/codes/cloud.hpp"
 #include "common/message/codes/via.hpp"
 #include "common/message/codes/vip_command.hpp"
@@ -15,6 +15,22 @@ AddressSettings settings_with(const char* nic, const char* via) {
 }
 
 }  // namespace
+
+TEST_CASE("an address in a cloud without settings gets a warning, and keeps the rule for subnets") {
+  const auto* oracle = config::detect_other_cloud(
+      [](std::string_view file) { return file == "chassis_asset_tag" ? "OracleCloud.com" : "QEMU"; });
+  REQUIRE(oracle != nullptr);
+  CHECK(config::detect_other_cloud([](std::string_view) { return "QEMU"; }) == nullptr);
+  const auto refusal = Refusal::in_cloud_or_outside_subnets;
+  CHECK(new_address(settings_with("", ""), {oracle, true}, refusal)
+            .value()
+            .warnings.at(0)
+            .is(msg::cloud::arp_usually_ignored));
+  CHECK(new_address(settings_with("", "arp"), {oracle, true}, refusal).value().warnings.empty());
+  CHECK(new_address(settings_with("", ""), {oracle, false}, refusal)
+            .error()
+            .reason.is(msg::vip_command::address_outside_subnets));
+}
 
 TEST_CASE("an address that needs ARP is refused in a cloud, or gets a warning if it may be in use") {
   const HostFacts host(config::find_cloud("hetzner"), true);
