@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "cli/support/run_directory.hpp"
 #include "common/base/text.hpp"
 #include "common/config/cloud.hpp"
 #include "common/io/file.hpp"
@@ -13,7 +14,8 @@ namespace relevo::cli {
 
 /// Returns the trimmed content of a file in /sys/class/dmi/id, or an empty string.
 [[nodiscard]] inline std::string read_dmi(const io::Root& root, std::string_view file) {
-  return std::string(trim(io::read_file(root.prefix + "/sys/class/dmi/id/" + std::string(file), 4096).value_or("")));
+  const auto prefix = is_run_directory(root) ? "" : root.prefix;
+  return std::string(trim(io::read_file(prefix + "/sys/class/dmi/id/" + std::string(file), 4096).value_or("")));
 }
 
 /// Returns the cloud provider of this host, or null. It makes no network request.

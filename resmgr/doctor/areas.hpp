@@ -8,6 +8,12 @@ namespace relevo::doctor {
 
 void judge_hosts(const Hosts& hosts, Findings& out);
 void judge_network(const Hosts& hosts, Findings& out);
+/// Adds the problems of the paths to other nodes, which a node of `relevo run` cannot ask for their facts.
+void judge_run_paths(const Hosts& hosts, Findings& out);
+/// Returns whether a check applies to a node of `relevo run`.
+[[nodiscard]] bool applies_to_run(std::string_view id);
+/// Replaces the texts of a finding that assume the full installation.
+void adapt_to_run(Finding& finding);
 /// Returns the remedy for a relevo-hostd that cannot be reached. If `host` has not reported its firewall, the command
 /// is for the firewall of another host.
 [[nodiscard]] UserMessage remedy_for_unreachable(const Hosts& hosts, const std::string& host, const UserMessage& error);

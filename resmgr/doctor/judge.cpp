@@ -4,12 +4,14 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/message/codes/cib.hpp"
 #include "common/message/codes/comparison.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/failing_check.hpp"
 #include "common/message/codes/local_data.hpp"
 #include "common/message/codes/reachability.hpp"
 #include "common/message/codes/readiness.hpp"
+#include "common/message/codes/run_advice.hpp"
 #include "common/message/codes/witness_report.hpp"
 #include "resmgr/doctor/areas.hpp"
 #include "resmgr/model/secret.hpp"
@@ -141,6 +143,7 @@ Findings judge(const Input& input, std::string_view only) {
   }
   judge_hosts(reporting, problems);
   judge_network(reporting, problems);
+  if (input.is_run_node) judge_run_paths(reporting, problems);
   judge_witness(input, problems);
   judge_takeover(reporting, problems);
   judge_starts(reporting, input.now.at, problems);
@@ -156,14 +159,24 @@ Findings judge(const Input& input, std::string_view only) {
     if (input.is_live) judge_health_checks(cluster, problems);
     if (input.is_live) judge_cluster(input, cluster, problems);
   }
+  // `relevo run` has no fencing, so that warning would have no remedy.
+  if (input.is_run_node)
+    std::erase_if(problems, [](const Finding& one) { return one.evidence.is(msg::cib::fencing_disabled); });
   Findings findings;
   for (const auto& check : all_checks) {
     const bool is_wanted = is_selected(check.id, only);
+    if (input.is_run_node && !applies_to_run(check.id)) {
+      if (is_wanted)
+        findings.push_back({std::string(check.id), Grade::pass, "", "", msg::run_advice::check_unused(), {}});
+      continue;
+    }
     const auto count = findings.size();
     for (const auto& problem : problems)
       if (problem.id == check.id && (is_wanted || check.id == "hosts.reachable")) findings.push_back(problem);
     if (is_wanted && findings.size() == count) findings.push_back(finding_without_problems(input, check));
   }
+  if (input.is_run_node)
+    for (auto& finding : findings) adapt_to_run(finding);
   for (auto& finding : findings) finding.evidence = model::without_embedded_secrets(finding.evidence);
   return findings;
 }

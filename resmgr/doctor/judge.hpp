@@ -41,6 +41,7 @@ struct Input {
   std::vector<UserMessage> status_warnings{};        ///< the warnings that `relevo status` shows
   std::optional<forecast::Conditions> conditions{};  ///< absent unless the CIB is live
   const config::Cloud* cloud = nullptr;              ///< the provider of the local host
+  bool is_run_node = false;  ///< `relevo run` runs the local host, and `hosts` has only that host
 };
 
 /// Returns the problems of each selected check, or one PASS for it. An unreachable host is reported with any selection.

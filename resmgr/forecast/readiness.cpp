@@ -9,9 +9,12 @@
 #include "common/message/codes/forecast.hpp"
 #include "common/message/codes/local_data.hpp"
 #include "common/message/codes/planner.hpp"
+#include "common/message/codes/readiness.hpp"
+#include "common/message/codes/run_advice.hpp"
 #include "common/message/codes/takeover.hpp"
 #include "common/message/codes/witness.hpp"
 #include "common/message/codes/witness_report.hpp"
+#include "resmgr/cib/run_cluster.hpp"
 #include "resmgr/forecast/forecast.hpp"
 #include "resmgr/scheduler/fence_devices/distrust.hpp"
 #include "resmgr/takeover/comparison_findings.hpp"
@@ -51,11 +54,19 @@ bool concerns(const takeover::ComparisonFinding& finding, const Readiness& answe
   return answer.is_service && (finding.node == answer.node || (is_target && finding.reference == answer.node));
 }
 
+/// Without relevo-hostd, a node makes neither periodic checks nor trial starts.
+UserMessage with_run_advice(const UserMessage& reason, const Readiness& answer) {
+  if (reason.is(msg::takeover::not_checked)) return msg::run_advice::not_checked(answer.target);
+  if (!reason.is(msg::readiness::with_advice)) return reason;
+  return msg::readiness::with_advice(reason.argument("cause"), msg::run_advice::test_failover(answer.node));
+}
+
 class Assessment {
  public:
   Assessment(const cib::Document& document, const scheduler::ClusterState& cluster, const Conditions& conditions,
              const takeover::ComparisonFindings& comparison)
-      : cluster_(cluster),
+      : is_run_cluster_(cib::is_run_cluster(document)),
+        cluster_(cluster),
         conditions_(conditions),
         dependencies_(cluster),
         checks_(cluster),
@@ -168,7 +179,7 @@ class Assessment {
     } else {
       auto judgment = checks_.judge_with_service(index, lost, *target);
       answer.verdict = judgment.verdict;
-      answer.reason = std::move(judgment.reason);
+      answer.reason = is_run_cluster_ ? with_run_advice(judgment.reason, answer) : std::move(judgment.reason);
     }
     // The resource would start, but some clients would not be served.
     for (const auto& one : comparison_)
@@ -179,6 +190,7 @@ class Assessment {
     return answer;
   }
 
+  bool is_run_cluster_;
   const scheduler::ClusterState& cluster_;
   const Conditions& conditions_;
   takeover::Dependencies dependencies_;

@@ -35,6 +35,7 @@
 #include "resmgr/scheduler/scheduler.hpp"
 #include "resmgr/status/time_format.hpp"
 #include "resmgr/status/conditions.hpp"
+#include "resmgr/status/run_warnings.hpp"
 #include "resmgr/status/unfinished_commands.hpp"
 #include "resmgr/takeover/comparison_findings.hpp"
 #include "resmgr/takeover/local_data.hpp"
@@ -276,6 +277,7 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
   const auto checks = check_results::read_results(facts);
   for (const auto& group : check_results::failing_everywhere(checks)) cluster.warnings.push_back(group.warning());
   put_witness_hazard(cluster, document);
+  put_run_quorum_warning(cluster, document);
   if (const auto rollback = manifest::pending_rollback(document))
     cluster.warnings.push_back(msg::rollback::pending(format_timestamp(rollback->deadline.seconds)));
   const auto holdings = temporary::read_holdings(document, snapshot.private_attributes, snapshot.fences);

@@ -15,6 +15,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codec.hpp"
 #include "common/message/codes/doctor.hpp"
+#include "common/message/codes/run_advice.hpp"
 #include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::doctor {
@@ -24,7 +25,8 @@ using relevo::doctor::Grade;
 using resmgr::text_of;
 
 /// The short form only counts the checks that have passed, and those that an unreachable host has prevented.
-void print_findings(const nlohmann::json& report, bool is_short) {
+/// `hides_unused` omits the checks that do not apply to `relevo run`.
+void print_findings(const nlohmann::json& report, bool is_short, bool hides_unused) {
   std::map<std::string, int> counts;
   int incomplete = 0;
   for (const auto& one : report.at("findings")) {
@@ -35,6 +37,7 @@ void print_findings(const nlohmann::json& report, bool is_short) {
       ++incomplete;
       continue;
     }
+    if (hides_unused && evidence.is(msg::run_advice::check_unused)) continue;
     ++counts[status];
     if (is_short && status == grade_name(Grade::pass)) continue;
     const auto subject = fmt::format("{}{}{}", resource, resource.empty() || host.empty() ? "" : " on ", host);
@@ -57,7 +60,7 @@ int run(const Arguments& args) {
   if (args.has("json"))
     print_json(*report);
   else
-    print_findings(*report, !args.has("all") && ::isatty(STDOUT_FILENO) == 1);
+    print_findings(*report, !args.has("all") && ::isatty(STDOUT_FILENO) == 1, !args.has("all") && !args.has("only"));
   for (const auto grade : {Grade::pass, Grade::warn})
     if (text_of(*report, "status") == grade_name(grade)) return static_cast<int>(grade);
   return static_cast<int>(Grade::fail);

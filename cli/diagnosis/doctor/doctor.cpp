@@ -11,6 +11,7 @@
 #include "cli/diagnosis/doctor/parallel.hpp"
 #include "cli/hostd/client/client.hpp"
 #include "cli/support/dmi.hpp"
+#include "cli/support/run_directory.hpp"
 #include "common/base/text.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/doctor.hpp"
@@ -29,8 +30,10 @@ Input collect_input(const io::Root& root, const Selection& selection) {
   const auto deadline = Clock::now() + 27s;
   const auto hosts = list_hosts(root);
   Input input;
+  input.is_run_node = is_run_directory(root);
   Parallel<HostFacts>::Jobs jobs;
   for (const auto& [name, addresses] : hosts.addresses) {
+    if (input.is_run_node && name != hosts.local) continue;
     input.hosts[name].error = msg::doctor::no_answer();
     jobs.emplace_back([root, hosts, selection, name] {
       return name == hosts.local ? gather_facts(root, hosts, selection) : request_facts(root, name, selection);
@@ -66,7 +69,7 @@ Result<nlohmann::json> run_checks(const io::Root& root, const std::string& only,
   const Selection selection{only, record || only.empty() || only.starts_with("takeover")};
   auto input = collect_input(root, selection);
   // Only this host has the facts of all hosts, so it publishes the comparison of each.
-  if (selection.record && input.is_live)
+  if (selection.record && input.is_live && !input.is_run_node)
     if (const auto published = publish_comparisons(root, input.hosts); !published)
       for (auto& [name, facts] : input.hosts)
         if (facts.inventory && facts.record_error.empty()) facts.record_error = published.error().reason;

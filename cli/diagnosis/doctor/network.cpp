@@ -9,6 +9,7 @@
 #include "cli/diagnosis/doctor/parallel.hpp"
 #include "cli/support/process.hpp"
 #include "cli/support/resolve.hpp"
+#include "cli/support/run_directory.hpp"
 #include "common/io/echo.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/general.hpp"
@@ -104,6 +105,16 @@ class LinkTest {
   std::vector<Peer> peers_;
 };
 
+/// Returns the nodes that any link reaches. Without relevo-hostd, nothing is known about the others.
+std::map<std::string, PeerFacts> connected_peers(const nlohmann::json& membership) {
+  std::map<std::string, PeerFacts> peers;
+  if (!membership.is_object()) return peers;
+  for (const auto& peer : membership.value("peers", nlohmann::json()))
+    for (const auto& link : peer.value("links", nlohmann::json()))
+      if (resmgr::flag_of(link, "up")) peers[resmgr::text_of(peer, "name")].is_running = true;
+  return peers;
+}
+
 void add_link_states(const nlohmann::json& membership, bool probes_mtu, HostFacts& facts) {
   for (const auto& peer : membership.value("peers", nlohmann::json())) {
     const auto name = resmgr::text_of(peer, "name");
@@ -122,6 +133,7 @@ void add_link_states(const nlohmann::json& membership, bool probes_mtu, HostFact
 
 std::map<std::string, PeerFacts> measure_peers(const io::Root& root, const HostList& hosts) {
   std::map<std::string, PeerFacts> peers;
+  if (is_run_directory(root)) return peers;
   Parallel<PeerFacts>::Jobs jobs;
   for (const auto& [name, addresses] : hosts.addresses) {
     if (name == hosts.local) continue;
@@ -145,11 +157,12 @@ void gather_network(const io::Root& root, const HostList& hosts, const nlohmann:
     if (const auto address = find_own_address(link.address))
       tests.try_emplace(number, link, *address, !facts.is_running);
   }
-  facts.peers = measure_peers(root, hosts);
+  facts.peers = is_run_directory(root) ? connected_peers(membership) : measure_peers(root, hosts);
   for (auto& [number, test] : tests)
     for (const auto& [name, peer] : facts.peers)
-      if (const auto& addresses = hosts.addresses.at(name); number < addresses.size())
-        test.add_peer(name, addresses[number], peer.error.empty() && !peer.is_running);
+      if (const auto known = hosts.addresses.find(name);
+          known != hosts.addresses.end() && number < known->second.size())
+        test.add_peer(name, known->second[number], peer.error.empty() && !peer.is_running);
 
   const auto began = Clock::now();
   for (bool is_waiting = true; is_waiting;) {

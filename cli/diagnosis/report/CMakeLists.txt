@@ -1,4 +1,4 @@
 relevo_library(cli_diagnosis_report SHELL DEPS relevo_cli_diagnosis_report_content relevo_cli_diagnosis_doctor relevo_cli_hostd_client
   relevo_cli_hostd_protocol relevo_cli_session relevo_cli_support relevo_common_base relevo_common_io relevo_resmgr_cib
   relevo_resmgr_client relevo_resmgr_events_log relevo_resmgr_events_log_file relevo_resmgr_metadata relevo_resmgr_model
-  relevo_resmgr_rules nlohmann_json::nlohmann_json)
+  relevo_resmgr_rules BZip2::BZip2 nlohmann_json::nlohmann_json)

@@ -9,6 +9,7 @@
 #include "cli/session/cib_source.hpp"
 #include "cli/session/secrets.hpp"
 #include "cli/support/process.hpp"
+#include "cli/support/run_directory.hpp"
 #include "cli/support/self.hpp"
 #include "common/base/text.hpp"
 #include "common/io/child.hpp"
@@ -124,6 +125,7 @@ HostData collect_local(const io::Root& root, const Selection& selection, bool wi
                                         {"history.txt", {"history", "--lines", "1000"}},
                                         {"plan.txt", {"crm_simulate", "--live-check", "--show-scores"}},
                                         {"version.txt", {"--version"}}};
+  if (is_run_directory(root)) commands.erase("hosts.txt");
   if (with_doctor) commands["doctor.txt"] = {"doctor"};
   // The commands run in parallel, because each one may wait for a daemon that hangs.
   std::map<std::string, std::future<io::ChildResult>> running;

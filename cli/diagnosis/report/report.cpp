@@ -1,6 +1,7 @@
 // Selects the period, collects the hosts in parallel, and writes the archive.
 #include "cli/diagnosis/report/report.hpp"
 
+#include <bzlib.h>
 #include <unistd.h>
 
 #include <fmt/chrono.h>
@@ -10,6 +11,7 @@
 #include <future>
 
 #include "cli/diagnosis/doctor/hosts.hpp"
+#include "cli/diagnosis/report/content/tar.hpp"
 #include "cli/diagnosis/report/local.hpp"
 #include "cli/diagnosis/report/remote.hpp"
 #include "cli/hostd/protocol/messages.hpp"
@@ -17,14 +19,14 @@
 #include "cli/support/options.hpp"
 #include "cli/support/output.hpp"
 #include "cli/support/private_temp_dir.hpp"
-#include "cli/support/process.hpp"
+#include "cli/support/run_directory.hpp"
 #include "common/base/text.hpp"
-#include "common/io/child.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
 #include "common/message/codes/cluster_report.hpp"
 #include "common/message/codes/pcs.hpp"
+#include "common/message/codes/run_advice.hpp"
 #include "resmgr/client/access.hpp"
 #include "resmgr/client/client.hpp"
 #include "resmgr/events/log/file/file.hpp"
@@ -114,13 +116,15 @@ struct Collection {
 Collection collect(const io::Root& root, Selection selection, bool only_local) {
   const auto list = doctor::list_hosts(root);
   std::map<std::string, std::future<Result<HostData>>> running;
-  if (!only_local) {
+  const bool is_run_node = is_run_directory(root);
+  if (!only_local && !is_run_node) {
     // Equal shares keep a host that floods its log from displacing the logs of the others.
     selection.max_bytes /= list.addresses.size();
     for (const auto& [host, addresses] : list.addresses)
       if (host != list.local) running[host] = std::async(std::launch::async, collect_remote, root, host, selection);
   }
   Collection all{list.local, {}, {}};
+  if (is_run_node) all.warnings.push_back(msg::run_advice::report_is_local());
   all.hosts[list.local] = collect_local(root, selection, !only_local && (list.config || !running.empty()));
   for (auto& [host, future] : running) {
     if (auto data = future.get())
@@ -148,40 +152,32 @@ std::string summary_of(const Collection& all, const Selection& selection, const 
   return text;
 }
 
-Status write_host(const std::string& directory, const HostData& data) {
-  if (auto made = io::make_directories(directory); !made) return made;
+void add_host(TarWriter& archive, const std::string& directory, const HostData& data) {
   auto files = data.files;
   for (const auto& record : data.records) files[record.file] += record.text;
-  for (const auto& [name, text] : files)
-    if (auto ok = io::write_file_durably(fmt::format("{}/{}", directory, name), text, 0600); !ok) return ok;
-  return {};
+  for (const auto& [name, text] : files) archive.add_file(fmt::format("{}/{}", directory, name), text);
 }
 
-/// PrivateTempDir::to_archive() has a timeout that is too short for a large report.
-Result<std::string> compress(const std::string& directory) {
-  const auto tar = find_tool("tar");
-  if (!tar) return pass(tar.error());
-  io::ChildSpec spec;
-  spec.program = *tar;
-  spec.arguments = {"--create", "--bzip2", "--file", "-", "--directory", directory, "."};
-  spec.environment = {{"PATH", "/usr/sbin:/usr/bin:/sbin:/bin"}};
-  spec.output_limit = 2 * max_report_bytes;
-  auto result = io::run_and_wait(spec);
-  if (result.exit_code != 0)
-    return fail(
-        msg::cluster_report::archive_failed(result.started ? verbatim(std::string(trim(result.err))) : result.error));
-  return std::move(result.out);
+Result<std::string> compress(std::string bytes) {
+  constexpr int largest_block = 9;
+  // The manual of libbz2 gives this bound for the output.
+  std::string packed(bytes.size() + bytes.size() / 100 + 600, '\0');
+  auto size = static_cast<unsigned>(packed.size());
+  const int status = BZ2_bzBuffToBuffCompress(packed.data(), &size, bytes.data(), static_cast<unsigned>(bytes.size()),
+                                              largest_block, 0, 0);
+  if (status != BZ_OK) return fail(msg::cluster_report::archive_failed(fmt::format("bzip2 error {}", status)));
+  packed.resize(size);
+  return packed;
 }
 
 Status write_archive(const std::string& file, const Collection& all) {
-  const PrivateTempDir temporary;
-  if (auto ok = temporary.check(); !ok) return ok;
   const auto name = std::filesystem::path(file).stem().stem().string();
-  const auto top = temporary.path() + "/" + (name == ".." ? "report" : name);
+  const auto top = name == ".." || name == "." ? "report" : name;
+  TarWriter archive(std::time(nullptr));
   // Scripts expect the files of this host at the top.
   for (const auto& [host, data] : all.hosts)
-    if (auto ok = write_host(host == all.local ? top : fmt::format("{}/hosts/{}", top, host), data); !ok) return ok;
-  const auto bytes = compress(temporary.path());
+    add_host(archive, host == all.local ? top : fmt::format("{}/hosts/{}", top, host), data);
+  const auto bytes = compress(std::move(archive).finish());
   if (!bytes) return pass(bytes.error());
   return io::write_file_durably(file, *bytes, 0600);
 }
