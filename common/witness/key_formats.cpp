@@ -73,8 +73,10 @@ Settings json_settings(std::string_view text) {
     std::string content;
     auto at = start + 1;
     for (; at < text.size() && text[at] != '"'; ++at) {
-      if (text[at] == '\\' && (++at == text.size() || std::ranges::count(std::string_view("\"\\/"), text[at]) == 0))
-        return {};
+      if (text[at] == '\\') {
+        ++at;
+        if (text.find_first_of("\"\\/", at) != at) return {};
+      }
       content += text[at];
     }
     if (at == text.size()) return {};

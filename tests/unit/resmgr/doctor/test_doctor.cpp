@@ -4,6 +4,7 @@
 #include "common/message/codes/cib.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/takeover.hpp"
+#include "common/message/codes/witness_store.hpp"
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/doctor/judge.hpp"
@@ -89,6 +90,16 @@ struct Cluster {
   takeover::StartEvidence start{takeover::StartState::started};  ///< for the next publish()
   takeover::Observations observations;
 };
+
+TEST_CASE("a temporary key of the witness gives a warning") {
+  Input input;
+  input.config.emplace().quorum.device.witness.emplace();
+  input.hosts["a"].witness.has_temporary_key = true;
+  const auto findings = judge(input, "cluster.witness");
+  REQUIRE(findings.size() == 1);
+  CHECK(findings[0].grade == Grade::warn);
+  CHECK(findings[0].evidence.is(msg::witness_store::key_temporary));
+}
 
 TEST_CASE("the predicted target is the node that a simulated failure selects") {
   Cluster cluster(3, primitive("a"), location("a", "n1", "9") + location("a", "n3", "5"));
