@@ -71,6 +71,7 @@ def many_checks() -> None:
         wait_until("nodo1 holds all addresses", lambda: set(addresses) <= set(lab.addresses("nodo1")), 120)
         hosts[0].shell("rm /tmp/up/*")
         wait_until("nodo2 holds all addresses", lambda: set(addresses) <= set(lab.addresses("nodo2")), 120)
+        hosts[0].wait_for(f"'file /tmp/up/{addresses[-1]}' fails on nodo1")
 
 
 if __name__ == "__main__":

@@ -218,8 +218,10 @@ std::optional<model::CheckAnswers> TrackerProcess::current_answers() const {
 }
 
 void TrackerProcess::schedule_answers() {
+  const auto previous = answers_.due();
   if (const auto answers = current_answers()) answers_.observe(*answers, loop_.now());
-  if (const auto due = answers_.due())
+  // Setting the timer again cancels an expiry that waits in the loop. With many checks, it would then never run.
+  if (const auto due = answers_.due(); due && due != previous)
     answers_timer_.at(*due, [this] {
       publish_answers(model::check_answers_text(answers_.take(loop_.now())));
       schedule_answers();
