@@ -11,6 +11,7 @@ foreach(scenario check_options host_warnings many_checks)
 endforeach()
 add_test(NAME system.run.imported_checks COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/imported_checks.py)
 set_tests_properties(system.run.imported_checks PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 300 LABELS system
+  ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
 add_test(NAME system.run.diagnosis COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/diagnosis.py)
 set_tests_properties(system.run.diagnosis PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 400 LABELS system
   ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
