@@ -22,7 +22,7 @@ function(relevo_agent provider type)
   endif()
 endfunction()
 
-relevo_agent(heartbeat IPaddr2 relevo_agents_address relevo_common_net relevo_common_ipc)
+relevo_agent(heartbeat IPaddr2 relevo_agents_address relevo_resmgr_lease_host relevo_common_net relevo_common_ipc)
 relevo_agent(heartbeat Dummy)
 relevo_agent(pacemaker Dummy)
 relevo_agent(relevo healthcheck relevo_agents_probes relevo_common_config relevo_common_health relevo_common_net relevo_resmgr_model ${CMAKE_DL_LIBS})

@@ -124,10 +124,6 @@ bool in_network(const Address& address, const Address& network, std::uint8_t pre
   return is_in_subnet(address, network, prefix);
 }
 
-bool is_link_local(const Address& ip) {
-  return ip.family == Address::Family::v6 && ip.bytes[0] == 0xfe && (ip.bytes[1] & 0xc0) == 0x80;
-}
-
 Address network_of(const Address& address, std::uint8_t prefix) {
   auto result = address;
   for (std::size_t bit = prefix; bit < 32; ++bit) {

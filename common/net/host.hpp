@@ -20,7 +20,7 @@ namespace relevo::net {
 /// It sees only its own changes after that, so use a new object for each batch.
 class Host {
  public:
-  using Addresses = std::multimap<Address, InterfaceAddress>;
+  using Addresses = InterfaceAddresses;
 
   Host();
   ~Host();
@@ -62,11 +62,5 @@ class Host {
   std::vector<std::pair<InterfaceAddress, bool>> prefix_routes_;
   std::map<int, bool> promotions_;  ///< by interface
 };
-
-/// Returns whether the address should be the last one to be removed from its subnet. When a primary IPv4 address is
-/// removed, the kernel rebuilds the routes of all secondary ones.
-[[nodiscard]] inline bool is_primary(const InterfaceAddress& address) {
-  return address.ip.family == Address::Family::v4 && !address.is_secondary;
-}
 
 }  // namespace relevo::net

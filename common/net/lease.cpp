@@ -147,10 +147,7 @@ const InterfaceAddress* find_leased(Host& host, const LeaseRecord& record) {
   const auto& all = host.addresses();
   if (!all) return nullptr;
   const auto* link = host.find_link(record.interface_name);
-  for (auto one = all->lower_bound(record.ip); one != all->end() && one->first == record.ip; ++one)
-    if ((link == nullptr || one->second.interface == link->index) && one->second.prefix == record.prefix)
-      return &one->second;
-  return nullptr;
+  return find_leased(*all, record, link != nullptr ? std::optional(link->index) : std::nullopt);
 }
 
 }  // namespace relevo::net

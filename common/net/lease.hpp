@@ -14,13 +14,6 @@ namespace relevo::net {
 
 class Host;
 
-struct LeaseRecord {
-  Address ip;
-  std::uint8_t prefix = 32;
-  std::string interface_name;
-  std::chrono::seconds lease{0};
-};
-
 /// Keeps every stop from removing its address while this object lives. Taking the lock never waits.
 ///
 /// The kernel adds a missing address when it is renewed. A renewal therefore takes this lock before it reads the
@@ -72,8 +65,6 @@ Status write_lease(const std::string& folder, const std::string& resource, const
 [[nodiscard]] std::vector<std::string> leased_resources(const std::string& folder);
 /// With this option and the folder of the records, IPaddr2 starts its route guard.
 constexpr const char* route_guard_option = "--route-guard";
-/// How long the resource manager tries to put back an address that a network manager has removed.
-constexpr std::chrono::seconds restoration_time{1};
 /// Waits for a renewal in progress. The address is not renewed after this.
 void remove_lease(const std::string& folder, const std::string& resource);
 /// The address of the record: on its interface, or wherever it is when that has another name now.

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/interface_address.hpp"
 #include "common/base/note.hpp"
 #include "common/io/child.hpp"
 #include "common/io/loop.hpp"
@@ -33,7 +34,7 @@ struct AgentRunnerOptions {
   /// Added to the environment of every agent.
   std::map<std::string, std::string> environment;
   /// Kernel lifetime that our IPaddr2 gives its address (the LeaseKeeper renews it); 0 = addresses without an end.
-  std::chrono::seconds lease{2};
+  std::chrono::seconds lease = net::default_lease;
   /// Runs the operations of the built-in IPaddr2 in batches instead of running its program.
   bool batches_addresses = false;
   /// Starts each agent process. The daemon replaces it to record the process for its successor.

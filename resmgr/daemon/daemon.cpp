@@ -169,7 +169,7 @@ void Daemon::make_unit_keeper() {
 
 void Daemon::on_links(const controller::LinksUp& up) {
   links_up_ = up.interfaces;
-  if (leases_) leases_->set_links(up.interfaces);
+  if (leases_) (*leases_)->set_links(up.interfaces);
   feed(up);
   networks_up_ = up.networks;
   report_carrier();
@@ -209,10 +209,9 @@ controller::Output Daemon::step(controller::Input input) {
   if (lease_backup_) lease_backup_->begin_step();
   auto output = controller_.step(std::move(input), loop_.now(), loop_.wall());
   if (!lease_backup_) return output;
-  // A lease that the failure grace has doubled outlasts a hang, and the backup would only shorten it.
-  const bool is_short = output.lease_extension < AgentRunnerOptions{}.lease;
-  const bool may_renew = is_short && output.may_renew_leases && membership_ && membership_->quorum();
-  lease_backup_->end_step(may_renew ? &*membership_->quorum() : nullptr);
+  const auto* quorum = membership_ && membership_->quorum() ? &*membership_->quorum() : nullptr;
+  lease_backup_->end_step(quorum);
+  (*leases_)->set_contact(quorum != nullptr ? contact_of(*quorum) : ClusterContact::quorate);
   if (output.join || output.persist) lease_backup_->set_takeover_time(controller_.earliest_takeover());
   return output;
 }
@@ -254,9 +253,9 @@ void Daemon::perform(controller::Output& output) {
   for (auto& multicast : output.multicasts) waiting_.push_back(std::move(multicast));
   send_waiting();
   if (output.cut_off_rule) cut_off_rule_ = std::move(*output.cut_off_rule);
-  if (output.cut_off_rule && lease_guard_) lease_guard_->set_cut_off_rule({cut_off_rule_, root_.membership_socket()});
+  if (output.cut_off_rule && leases_) (*leases_)->set_cut_off_rule({cut_off_rule_, root_.membership_socket()});
   update_waiting_starts(output);
-  if (output.drop_addresses && leases_) leases_->drop_addresses();
+  if (output.drop_addresses && leases_) (*leases_)->drop_addresses();
   if (units_) units_->observe(output.change_number, had_quorum_, node_name_);
   for (const auto& command : output.commands) perform(command);
   if (claims_)
@@ -271,9 +270,9 @@ void Daemon::perform(controller::Output& output) {
   for (auto& reply : output.replies) clients_.answer(std::move(reply));
   clients_.push(output.pushes);
   if (output.unmanaged && runner_) runner_->set_unmanaged(*output.unmanaged);
-  if (output.unmanaged && leases_) leases_->set_unmanaged(std::move(*output.unmanaged));
-  if (leases_) leases_->set_extension(output.lease_extension);
-  if (leases_) leases_->allow(output.may_renew_leases);
+  if (output.unmanaged && leases_) (*leases_)->set_unmanaged(std::move(*output.unmanaged));
+  if (leases_) (*leases_)->set_extension(output.lease_extension);
+  if (leases_) (*leases_)->allow(output.may_renew_leases);
   if (output.leave && membership_) membership_->leave(controller::group_name);
   if (!output.left_running.empty()) exit_code_ = left_something;
   // This takes precedence: a restarted process would rejoin and unfence the node, even if a stop has failed.
@@ -305,7 +304,7 @@ void Daemon::carry_out(const controller::ExecutorCommand& command) {
     assigner_->on_operation(operation);
     runner_->execute(operation, execute->urgent, takeovers_->on_operation(operation, controller_.document()));
     if (operation.task == "start" && model::is_address_agent(operation.klass, operation.provider, operation.type))
-      lease_guard_->expect_address();
+      (*leases_)->expect_address();
   } else if (const auto* cancel = std::get_if<controller::CancelRecurring>(&command)) {
     runner_->cancel(cancel->resource, cancel->task, cancel->interval);
   } else if (const auto* calls = std::get_if<controller::CancelFenceCalls>(&command)) {
@@ -343,27 +342,23 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   takeovers_ = std::make_unique<AddressTakeovers>(
       loop_, node_name, runner_->state_folder(), options.lease, *claims_,
       [this](const std::string& resource, const UserMessage& reason) { runner_->observe(resource, model::ocf_error, reason); });
-  lease_guard_ = std::make_unique<LeaseGuard>(native_ipaddr2(), runner_->state_folder());
-  lease_guard_->set_cut_off_rule({cut_off_rule_, root_.membership_socket()});
-  LeaseKeeperOptions lease_options{.record_folder = runner_->state_folder(), .guard = lease_guard_.get()};
-  // `relevo run` sets this, because killing a container also kills the guard.
-  if (std::getenv("RELEVO_SHORT_LIFETIMES") != nullptr) lease_options.guarded_margin = 1;
-  auto keeper_options = lease_options;
-  // A partition that runs some resources without quorum stops the others in their order. That can take longer than the
-  // guard waits, and a failure could ban the address from this node.
-  keeper_options.is_given_up = [this](const std::string& resource) {
-    return membership_ && membership_->quorum() &&
-           cut_off_rule_.applies(contact_of(*membership_->quorum()), model::primitive_id_string(resource));
-  };
-  leases_ = std::make_unique<LeaseKeeper>(loop_, std::move(keeper_options));
-  lease_backup_ = std::make_unique<LeaseBackup>(root_.membership_socket(), lease_options);
   route_watch_ = std::make_unique<RouteWatch>(loop_, native_ipaddr2(), runner_->state_folder());
-  leases_->on_note([](const Note& n) { log::write(n); });
-  leases_->on_lost([this](const std::string& resource, const UserMessage& reason) {
-    runner_->observe(resource, model::ocf_not_running, reason);
-  });
-  leases_->on_stranded([this](const std::string& resource) { ask_agent(resource); });
-  if (links_up_) leases_->set_links(*links_up_);
+  make_lease_keeper();
+}
+
+void Daemon::make_lease_keeper() {
+  lease::KeeperOptions options;
+  // `relevo run` sets this, because killing a container also kills the guard.
+  if (std::getenv("RELEVO_SHORT_LIFETIMES") != nullptr) options.guarded_margin = 1;
+  lease_guard_ = std::make_unique<LeaseGuard>(native_ipaddr2(), runner_->state_folder());
+  leases_ = std::make_unique<LeaseKeeper>(loop_, runner_->state_folder(), options, lease_guard_.get());
+  leases_->handlers = {
+      .on_lost = [this](const auto& resource, const auto& reason) { runner_->observe(resource, model::ocf_not_running, reason); },
+      .on_stranded = [this](const std::string& resource) { ask_agent(resource); },
+      .on_note = [](const Note& note) { log::write(note); }};
+  (*leases_)->set_cut_off_rule({cut_off_rule_, root_.membership_socket()});
+  if (links_up_) (*leases_)->set_links(*links_up_);
+  lease_backup_ = std::make_unique<LeaseBackup>(root_.membership_socket(), leases_->core());
 }
 
 void Daemon::make_assigner(const AgentRunnerOptions& options) {
@@ -469,13 +464,9 @@ void Daemon::remember(const controller::ActiveChanges& changes) {
   if (!leases_) return;
   // Copying the whole list for each start would take longer than the start.
   for (const auto& [resource, operation] : changes) {
-    leases_->set_active(resource, operation.has_value());
-    lease_backup_->set_active(resource, operation.has_value());
+    (*leases_)->set_active(resource, operation.has_value());
     if (operation) route_watch_->on_active(resource);
-    if (!operation) lease_guard_->forget(resource);
   }
-  if (std::ranges::any_of(changes, [](const auto& change) { return !change.second; }))
-    lease_guard_->exit_if_idle(!actives_.resources().empty());
 }
 
 void Daemon::finish() {

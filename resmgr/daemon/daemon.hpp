@@ -104,6 +104,7 @@ class Daemon {
   void finish();
   void exit_after_departure(Instant limit);
   void make_unit_keeper();
+  void make_lease_keeper();
   void make_assigner(const AgentRunnerOptions& options);
   void on_links(const controller::LinksUp& up);
   void ask_agent(const std::string& resource);

@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <utility>
 
+#include "common/io/loop.hpp"
 #include "membership/client/client.hpp"
-#include "resmgr/daemon/agent_runner.hpp"
 
 namespace relevo::resmgr {
 namespace {
@@ -17,8 +17,6 @@ namespace {
 /// Renewals are due 0.4 s, 0.8 s, 1.2 s, ... after the start of a step.
 constexpr long period_nanoseconds = 400'000'000;
 constexpr auto membership_timeout = std::chrono::milliseconds(300);
-/// The kernel removes an expired address slightly late.
-constexpr auto expiry_margin = std::chrono::milliseconds(200);
 
 void set_period(const io::Fd& timer, long nanoseconds) {
   const itimerspec period{{0, nanoseconds}, {0, nanoseconds}};
@@ -27,10 +25,10 @@ void set_period(const io::Fd& timer, long nanoseconds) {
 
 }  // namespace
 
-LeaseBackup::LeaseBackup(std::string membership_socket, LeaseKeeperOptions options)
+LeaseBackup::LeaseBackup(std::string membership_socket, lease::Keeper& keeper)
     : membership_socket_(std::move(membership_socket)),
-      options_(std::move(options)),
-      timer_(::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC)) {}
+      timer_(::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC)),
+      keeper_(keeper) {}
 
 LeaseBackup::~LeaseBackup() {
   if (!thread_.joinable()) return;
@@ -43,13 +41,7 @@ LeaseBackup::~LeaseBackup() {
   thread_.join();
 }
 
-void LeaseBackup::set_active(const std::string& resource, bool is_active) {
-  const std::lock_guard lock(mutex_);
-  if (is_active)
-    resources_.insert(resource);
-  else
-    resources_.erase(resource);
-  if (resources_.empty() || thread_.joinable() || !timer_.valid()) return;
+void LeaseBackup::start_thread() {
   // Signals belong to the main thread. The new thread inherits the mask.
   sigset_t all, former;
   sigfillset(&all);
@@ -65,15 +57,16 @@ void LeaseBackup::set_takeover_time(Duration time) {
 
 void LeaseBackup::begin_step() {
   const std::lock_guard lock(mutex_);
-  if (!permit_ || resources_.empty()) return;
+  if (!permit_ || !keeper_.needs_backup() || !timer_.valid()) return;
+  if (!thread_.joinable()) start_thread();
   step_start_ = std::chrono::steady_clock::now();
   set_period(timer_, period_nanoseconds);
 }
 
-void LeaseBackup::end_step(const QuorumView* permit) {
+void LeaseBackup::end_step(const QuorumView* membership) {
   const std::lock_guard lock(mutex_);
   if (std::exchange(step_start_, std::nullopt)) set_period(timer_, 0);
-  permit_ = permit != nullptr ? std::optional(Permit{permit->ring, permit->quorate}) : std::nullopt;
+  permit_ = membership != nullptr ? std::optional(Permit{membership->ring, membership->quorate}) : std::nullopt;
 }
 
 void LeaseBackup::run() {
@@ -101,15 +94,10 @@ std::optional<LeaseBackup::Permit> LeaseBackup::ask_membership() const {
 
 void LeaseBackup::renew() {
   const auto current = ask_membership();
-  // Held to the end, so the main loop cannot withdraw its permit between the check and the renewal.
+  // The lock keeps the main loop in end_step(), so it can neither use the keeper nor withdraw its permit meanwhile.
   const std::lock_guard lock(mutex_);
-  if (!step_start_ || !current || current != permit_) return;
-  const auto lease_end = std::chrono::steady_clock::now() + AgentRunnerOptions{}.lease + expiry_margin;
-  if (lease_end > *step_start_ + takeover_time_) return;
-  io::Loop loop;
-  LeaseKeeper keeper(loop, options_);
-  for (const auto& resource : resources_) keeper.set_active(resource, true);
-  keeper.allow(true);  // renews once; the loop never runs
+  if (step_start_ && current && current == permit_)
+    keeper_.renew_during_step(Instant(step_start_->time_since_epoch()) + takeover_time_);
 }
 
 }  // namespace relevo::resmgr

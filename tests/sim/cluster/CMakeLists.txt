@@ -1,8 +1,8 @@
 relevo_test_program(relevo_sim_cluster SOURCES main.cpp scenario.cpp scenario_file.cpp world.cpp hosts.cpp daemon.cpp network.cpp bus.cpp votes.cpp agents.cpp
-  fence_devices.cpp faults.cpp episodes.cpp checks.cpp explain_check.cpp fence_checks.cpp watchdog_daemon.cpp
+  kernel.cpp leases.cpp fence_devices.cpp faults.cpp episodes.cpp checks.cpp explain_check.cpp fence_checks.cpp watchdog_daemon.cpp
   watchdog_devices.cpp administrator.cpp procedures.cpp hypervisor.cpp forecasts.cpp recovery.cpp
   recovery_episodes.cpp signs_of_life.cpp witness_daemon.cpp witness_episodes.cpp takeover_episodes.cpp
-  DEPS relevo_resmgr_controller relevo_resmgr_explain relevo_resmgr_forecast relevo_resmgr_status relevo_plan_check
+  DEPS relevo_resmgr_controller relevo_resmgr_lease relevo_resmgr_explain relevo_resmgr_forecast relevo_resmgr_status relevo_plan_check
   relevo_membership_watchdog relevo_membership_quorum relevo_sim_witness Threads::Threads)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(relevo_sim_cluster PRIVATE -Wno-maybe-uninitialized)
@@ -34,6 +34,8 @@ add_test(NAME "sim_cluster: a seed always gives the same trace" COMMAND relevo_s
 
 add_test(NAME "sim_cluster: the checks detect the planted bug no-guard-time"
   COMMAND relevo_sim_cluster --plant no-guard-time 1 100)
+add_test(NAME "sim_cluster: the checks detect the planted bug guard-hears-nothing"
+  COMMAND relevo_sim_cluster --plant guard-hears-nothing 1 400)
 add_test(NAME "sim_cluster: the checks detect the planted bug claims-overwrite"
   COMMAND relevo_sim_cluster --witness --plant claims-overwrite 1 100)
 add_test(NAME "sim_cluster: the checks detect the planted bug power-stays-off"

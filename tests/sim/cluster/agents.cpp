@@ -131,8 +131,7 @@ void World::apply_operation(Host& host, const AgentRun& run, bool takes_effect) 
       count("starts");
       service.running = true;
       service.score_missing = run.resource == database;
-      service.lease_ends = now_ + address_lease;
-      if (!host.cut_off_rule.applies(contact(host), run.resource)) service.removal_due.reset();
+      if (host.kernel) host.kernel->start(run.resource);
     }
     service.active = service.running;
     check_limits(run.resource);
@@ -146,6 +145,7 @@ void World::apply_operation(Host& host, const AgentRun& run, bool takes_effect) 
   } else if (run.action == "demote" && takes_effect) {
     service.primary = service.promoted = false;
   } else if (run.action == "stop" && takes_effect) {
+    if (host.kernel) host.kernel->stop(run.resource);
     service = {};
     if (run.resource == guest) host.incoming_from.reset();
   } else if (run.migration_target && takes_effect) {
@@ -182,35 +182,5 @@ int World::monitor_result(Host& host, const std::string& resource) {
 }
 
 bool World::has_storage_access(const Host& host) const { return !scenario_.has_storage() || host.has_storage_key; }
-
-void World::expire_leases(Host& host) {
-  if (scenario_.has_fencing()) return;
-  for (auto& [resource, service] : host.services)
-    if (std::min(service.lease_ends, service.removal_due.value_or(Instant::max())) <= now_ && !host.unmanaged.contains(resource))
-      failure_injected_ |= std::exchange(service, {}).running;
-}
-
-void World::renew_leases(Host& host) {
-  if (scenario_.has_fencing()) return;
-  expire_leases(host);
-  for (auto& [resource, service] : host.services) {
-    service.lease_ends = now_ + address_lease;
-    if (!host.cut_off_rule.applies(contact(host), resource)) service.removal_due.reset();
-  }
-}
-
-ClusterContact World::contact(const Host& host) {
-  const auto& daemon = bus_.at(host.id);
-  return daemon.up ? contact_of(daemon.quorum) : ClusterContact::without_daemon;
-}
-
-void World::guard_addresses(Host& host) {
-  const auto& rule = host.cut_off_rule;
-  if (!rule.delay) return;
-  for (auto& [resource, service] : host.services)
-    if (service.active && !service.removal_due && !host.unmanaged.contains(resource) &&
-        rule.applies(contact(host), resource))
-      service.removal_due = now_ + *rule.delay;
-}
 
 }  // namespace relevo::sim

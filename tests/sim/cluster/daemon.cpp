@@ -18,6 +18,8 @@ void World::feed(Host& host, controller::Input input) {
   auto& process = *host.process;
   const bool is_tick = std::holds_alternative<controller::Tick>(input);
   const bool is_sign_of_life = std::holds_alternative<SignOfLife>(input);
+  if (const auto* view = std::get_if<QuorumView>(&input)) process.quorum = *view;
+  if (std::holds_alternative<controller::MembershipLost>(input)) process.quorum.reset();
   auto output = process.controller.step(std::move(input), now_, wall());
   if (!output.multicasts.empty() && process.controller.is_leader()) check_plan(host);
   if (output.planned) check_explanations(host, *output.planned);
@@ -48,13 +50,12 @@ void World::set_controller_timer(Host& host) {
     if (host.process->controller_timer != when) return;
     host.process->controller_timer.reset();
     feed(host, controller::Tick{});
-    if (host.process->may_renew_leases) renew_leases(host);
   });
 }
 
 void World::perform(Host& host, controller::Output& output) {
   auto& process = *host.process;
-  process.may_renew_leases = output.may_renew_leases;
+  update_leases(host, output);
   for (const auto& note : output.notes) {
     log("  {}: {}", host.name, note.message);
     check_note(host, note);
@@ -64,10 +65,7 @@ void World::perform(Host& host, controller::Output& output) {
   for (const auto& resource : output.awaited_records)
     on_disk(host, 2ms, &World::on_process,
             [this, &host, resource] { feed(host, controller::ResourceRecorded{resource}); });
-  if (output.cut_off_rule) host.cut_off_rule = std::move(*output.cut_off_rule);
   if (output.unmanaged) set_unmanaged(host, std::move(*output.unmanaged));
-  if (output.drop_addresses && !scenario_.has_fencing())
-    std::erase_if(host.services, [&](const auto& entry) { return !host.unmanaged.contains(entry.first); });
   if (output.handled_self_reset) host.watchdog.has_unreported_reset = false;
   if (output.left_safe_mode)
     on_process(host, 100ms, [this, &host] {
@@ -111,9 +109,9 @@ void World::save_for_restart(Host& host, controller::Output& output) {
 void World::set_unmanaged(Host& host, std::set<std::string> resources) {
   for (const auto& resource : std::exchange(host.unmanaged, std::move(resources))) {
     if (host.unmanaged.contains(resource)) continue;
-    host.services[resource].lease_ends = now_ + address_lease;
     // The other nodes may have ended the maintenance first, and without fencing they cannot wait for this node.
-    if (!counts_unmanaged_addresses_) host.unprotected_until = std::max(host.unprotected_until, now_ + address_lease);
+    if (!counts_unmanaged_addresses_)
+      host.unprotected_until = std::max(host.unprotected_until, now_ + net::default_lease);
   }
 }
 

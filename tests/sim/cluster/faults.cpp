@@ -46,6 +46,7 @@ std::vector<World::Fault> World::faults_of(Host& host) {
          in_episode(choose("down", between(50ms, 1s)), [this, &host] { start_membership(host); });
        }},
       {"service crash", 10, [&] { break_service(host); }},
+      {"removal by a network manager", 4 * (1 - with_fencing), [&] { remove_address_as_manager(host); }},
       {"cluster stop", 4, [&] { request(host, controller::StopRequest{}); }},
       {"resource cleanup", 3, [&] { request(host, controller::CleanupRequest{"", "", rng_.chance(1, 2)}); }},
       {"standby", 5, [&] { configure({set_standby(host.id.value, true)}); }},
@@ -276,6 +277,7 @@ void World::break_service(Host& host) {
     if (run.resource == resource && !run.recurring) return;
   log("{} crashes on {}", resource, host.name);
   failure_injected_ = true;
+  if (host.kernel) host.kernel->take_away(resource, Kernel::Cause::command);
   service = {};
 }
 

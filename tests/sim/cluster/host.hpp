@@ -11,6 +11,9 @@
 
 #include "resmgr/controller/controller.hpp"
 #include "resmgr/executor/core.hpp"
+#include "resmgr/lease/guard.hpp"
+#include "resmgr/lease/keeper.hpp"
+#include "tests/sim/cluster/kernel.hpp"
 #include "tests/sim/cluster/watchdog.hpp"
 #include "tests/sim/cluster/witness.hpp"
 
@@ -24,10 +27,12 @@ struct Process {
 
   controller::Controller controller;
   executor::Core executor;
-  std::optional<Instant> controller_timer, executor_timer;
+  std::unique_ptr<lease::GuardProcess> guard_socket;
+  std::optional<lease::Keeper> keeper;
+  std::optional<QuorumView> quorum;  ///< the last one that the process has read
+  std::optional<Instant> controller_timer, executor_timer, keeper_timer;
   int immediate_deadlines = 0;  ///< consecutive steps that asked for the next step at once
   unsigned idle_ticks = 0;
-  bool may_renew_leases = false;
   bool was_synced = false;
   cib::Version checked_version;  ///< of the CIB for which check_plan() ran last
   bool stops_cluster = false;    ///< the membership daemon stops after this process
@@ -45,6 +50,17 @@ struct Process {
   bool is_pinging = false;
 };
 
+/// One run of the lease guard. It survives the resource manager that has started it.
+struct GuardRun {
+  explicit GuardRun(lease::Node& node) : core(node) {}
+
+  lease::Guard core;
+  std::vector<std::string> inbox;
+  std::vector<ClusterContact> reports;
+  bool is_closed = false, has_successor = false;
+  std::optional<Instant> timer;
+};
+
 struct Disk {
   controller::Persist stored;
   std::vector<std::string> saved_aside;  ///< the cib.xml.apart-* files
@@ -57,14 +73,12 @@ struct Disk {
 
 /// The true state of one resource on one host.
 struct Service {
-  bool active = false;                 ///< from the beginning of a start to the end of the stop
-  bool primary = false;                ///< from the beginning of a promote to the end of the demote or stop
-  bool running = false;                ///< what a monitor finds: the start has taken effect
-  bool promoted = false;               ///< what a monitor finds: the promote has taken effect
-  bool is_faulty = false;              ///< monitors fail until the service is stopped
-  bool score_missing = false;          ///< crm_attribute failed, so the next monitor calls it again
-  Instant lease_ends;                  ///< of a virtual IP
-  std::optional<Instant> removal_due;  ///< the lease guard has seen a loss of contact
+  bool active = false;         ///< from the beginning of a start to the end of the stop
+  bool primary = false;        ///< from the beginning of a promote to the end of the demote or stop
+  bool running = false;        ///< what a monitor finds: the start has taken effect
+  bool promoted = false;       ///< what a monitor finds: the promote has taken effect
+  bool is_faulty = false;      ///< monitors fail until the service is stopped
+  bool score_missing = false;  ///< crm_attribute failed, so the next monitor calls it again
 };
 
 /// One process of a resource agent or fence agent. It survives the daemon that started it.
@@ -141,9 +155,10 @@ struct Host {
   bool has_carrier = true;
   bool is_only_filtered = false;  ///< ping crosses between its side and the others
 
+  std::unique_ptr<Kernel> kernel;  ///< null with fencing
+  std::vector<std::shared_ptr<GuardRun>> guards;
   std::unique_ptr<Process> process;
   std::uint64_t generation = 0;  ///< changes whenever the process starts or ends
-  CutOffRule cut_off_rule;       ///< of the lease guard, which outlives the process
   Disk disk;
   std::vector<executor::Operation> remembered;  ///< the executor-state file
   bool has_had_process = false;                 ///< since the last boot

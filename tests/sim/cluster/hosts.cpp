@@ -35,6 +35,7 @@ void World::crash_host(Host& host) {
   ++host.boot;
   host.watchdog.armed.reset();
   host.backlog.clear();
+  boot_kernel(host);
   host.has_had_process = false;
   host.restart_state.reset();
   host.kept_attributes.reset();
@@ -91,7 +92,7 @@ void World::kill_membership(Host& host) {
   if (!host.in_node_list || host.paused || !bus_.at(host.id).up) return;
   log("{}: relevo-membershipd ends", host.name);
   bus_.kill(host.id);
-  guard_addresses(host);
+  report_contact(host);
   host.watchdog.daemon.reset();
   after(arbiter_hold, [this] { bus_.end_hold(); });
   network_changed();
@@ -110,6 +111,7 @@ void World::start_process(Host& host) {
   log("{}: relevo-resmgrd starts", host.name);
   host.process = std::make_unique<Process>(executor::CoreOptions{host.name, std::to_string(host.id.value), {}});
   ++host.generation;
+  start_keeper(host);
   host.evidence.just_added = host.has_exited_after_fence = false;
   controller::Started started;
   if (const auto& stored = host.disk.stored; !stored.cib.empty()) {
@@ -167,6 +169,7 @@ void World::take_over(Host& host, controller::Started& started) {
 void World::kill_process(Host& host) {
   if (!host.process || host.paused) return;
   log("{}: relevo-resmgrd ends", host.name);
+  if (host.process->guard_socket) host.process->guard_socket->disconnect();
   host.process.reset();
   // The fence history is not stored, and a target does not know of its fence. Once the processes on all other nodes
   // have ended, it has to be fenced again.
@@ -206,6 +209,7 @@ void World::stall_process(Host& host, Duration time) {
   constexpr Duration silence_limit = 3s;
   if (!host.process || host.process->paused) return;
   pause_process(host, time);
+  run_lease_backup(host, now_);
   on_host(host, silence_limit, [this, &host, generation = host.generation] {
     if (host.generation != generation || !host.process->paused || !bus_.at(host.id).client) return;
     log("{}: relevo-membershipd closes the connection of relevo-resmgrd", host.name);

@@ -51,6 +51,7 @@ struct Plant {
 
 constexpr std::array plants{
     Plant{"no-guard-time", PlantedBug::no_guard_time, Check::active_twice},
+    Plant{"guard-hears-nothing", PlantedBug::guard_hears_nothing, Check::active_twice},
     Plant{"no-grace", PlantedBug::no_grace, Check::needless_stop},
     Plant{"device-does-nothing", PlantedBug::device_does_nothing, Check::active_twice},
     Plant{"status-always-off", PlantedBug::status_always_off, Check::active_twice},

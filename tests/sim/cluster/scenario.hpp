@@ -29,6 +29,7 @@ enum class Fencing {
 enum class PlantedBug {
   none,
   no_guard_time,        ///< without fencing, the survivors do not wait for a lost node to stop
+  guard_hears_nothing,  ///< the lease guard gets no reports of the membership daemon
   no_grace,             ///< the controller fences and stops without a grace period
   device_does_nothing,  ///< the device reports success and leaves the node on
   status_always_off,    ///< the device reports every node as off

@@ -11,7 +11,7 @@ World::World(Scenario scenario)
     : scenario_(std::move(scenario)),
       rng_(scenario_.seed),
       bus_(scenario_.nodes, scenario_.arbiter && !scenario_.witness, Rng(scenario_.seed).fork(1)) {
-  bus_.on_quorum([this](NodeId id) { guard_addresses(hosts_.at(id)); });
+  bus_.on_quorum([this](NodeId id) { report_contact(hosts_.at(id)); });
   bus_.on_witness_event([this](NodeId id) { drive_witness(hosts_.at(id)); });
   if (planted(PlantedBug::claims_overwrite)) store_.let_claims_overwrite();
   if (scenario_.checks_recovery) bus_.make_arbiter_realistic();
@@ -20,6 +20,7 @@ World::World(Scenario scenario)
     host.id = NodeId(i);
     host.name = fmt::format("n{}", i);
     host.in_node_list = i <= scenario_.nodes;
+    boot_kernel(host);
     if (host.in_node_list) nodes_.push_back(&host);
   }
 }

@@ -157,11 +157,24 @@ class World {
   [[nodiscard]] int monitor_result(Host& host, const std::string& resource);
   [[nodiscard]] bool fails(std::uint64_t percent) { return agents_may_fail_ && rng_.chance(percent, 100); }
   [[nodiscard]] bool has_storage_access(const Host& host) const;
-  void expire_leases(Host& host);
-  void renew_leases(Host& host);
+
+  // ---- the leases of virtual IPs (leases.cpp)
+  class GuardSocket;
+  /// Gives the host a kernel without addresses.
+  void boot_kernel(Host& host);
+  static void expire_leases(Host& host) {
+    if (host.kernel) host.kernel->expire();
+  }
+  void start_keeper(Host& host);
+  void update_leases(Host& host, const controller::Output& output);
+  void drive_keeper(Host& host);
+  /// Does what the second thread of the resource manager does while a step hangs.
+  void run_lease_backup(Host& host, Instant step_start);
+  void wake_guard(Host& host, const std::shared_ptr<GuardRun>& guard, Instant time);
   [[nodiscard]] ClusterContact contact(const Host& host);
-  /// Does what the lease guard does when the contact of its host has changed.
-  void guard_addresses(Host& host);
+  /// Tells the guards of the host what its membership daemon now reports.
+  void report_contact(Host& host);
+  void remove_address_as_manager(Host& host);
 
   // ---- live migration (hypervisor.cpp)
   void begin_migration(Host& source, RunId id);
@@ -471,6 +484,7 @@ class World {
   bool ignores_quorum_ = false;       ///< no-quorum-policy is `ignore`
   bool bus_sleeps_ = true;
   bool agents_may_fail_ = false;
+  bool is_dropping_addresses_ = false;
   bool failure_injected_ = false;  ///< an operation really failed or was interrupted since the last cleanup
   std::string harmless_fault_;     ///< the short disturbance that must cause no stop; empty outside such an episode
   std::string planned_work_;       ///< likewise, the command that may stop resources, but must cause no fence or reset
@@ -479,7 +493,6 @@ class World {
 /// The ID of the arbiter or the witness.
 inline constexpr std::uint64_t device_id = 1;
 /// The lifetime of a virtual IP that is not renewed.
-inline constexpr Duration address_lease = 2s;
 /// The arbiter withholds its vote from the others for this long after a node falls silent: the lease plus a quarter.
 inline constexpr Duration arbiter_hold = 1250ms;
 /// Two fences within this time count as simultaneous.

@@ -47,11 +47,11 @@ class Manager {
 /// A node with one address, whose lease of 2 s is guarded.
 struct GuardedNode {
   GuardedNode() {
-    keeper.on_lost([this](const std::string&, const UserMessage&) { ++losses; });
-    keeper.set_active("vip", true);
-    keeper.set_unmanaged({});
+    keeper.handlers.on_lost = [this](const std::string&, const UserMessage&) { ++losses; };
+    keeper->set_active("vip", true);
+    keeper->set_unmanaged({});
     REQUIRE(run("start") == 0);
-    keeper.allow(true);
+    keeper->allow(true);
     for (int i = 0; i < 100 && lifetime() <= 2; ++i) run_for(50ms);
     REQUIRE(lifetime() > 6);
   }
@@ -82,7 +82,7 @@ struct GuardedNode {
   Folder state;
   io::Loop loop;
   resmgr::LeaseGuard guard{RELEVO_BUILD_DIR "/ocf/resource.d/heartbeat/IPaddr2", state.path()};
-  resmgr::LeaseKeeper keeper{loop, {state.path(), 100ms, &guard}};
+  resmgr::LeaseKeeper keeper{loop, state.path(), {100ms}, &guard};
   int losses = 0;
 };
 
@@ -144,13 +144,13 @@ TEST_CASE("guard: an expired lease is not renewed, although the guard was killed
 TEST_CASE("guard: the address of an unmanaged resource stays", "[agents]") {
   if (!can_make_hosts()) return;
   GuardedNode node;
-  node.keeper.set_unmanaged({"vip"});
+  node.keeper->set_unmanaged({"vip"});
   ::usleep(2'500'000);
   CHECK(node.lifetime() == net::forever);
   node.hosts.here("ip address change 10.9.0.100/24 dev va valid_lft 100 preferred_lft 100");
   node.run_for(300ms);
   CHECK(node.lifetime() == net::forever);
-  node.keeper.set_unmanaged({});
+  node.keeper->set_unmanaged({});
   node.run_for(300ms);
   CHECK((node.lifetime() > 2 && node.lifetime() <= 8));
 }
@@ -174,11 +174,11 @@ TEST_CASE("restoration: an address that this node may no longer have stays away"
   GuardedNode node;
   const Manager manager;
   manager.remove(vip);
-  SECTION("renewals are forbidden") { node.keeper.allow(false); }
+  SECTION("renewals are forbidden") { node.keeper->allow(false); }
   SECTION("the lease has ended") { ::usleep(2'100'000); }
   SECTION("the resource was stopped") { REQUIRE(node.run("stop") == 0); }
-  SECTION("the node is cut off") { node.keeper.drop_addresses(); }
-  SECTION("the resource is unmanaged") { node.keeper.set_unmanaged({"vip"}); }
+  SECTION("the node is cut off") { node.keeper->drop_addresses(); }
+  SECTION("the resource is unmanaged") { node.keeper->set_unmanaged({"vip"}); }
   node.run_for(300ms);
   CHECK(node.lifetime() == 0);
 }
@@ -227,10 +227,10 @@ TEST_CASE("restoration: the address is away while the host's own address is miss
 TEST_CASE("restoration: the first round already notes the host's own address", "[agents]") {
   if (!can_make_hosts()) return;
   GuardedNode node;
-  node.keeper.allow(false);
-  node.keeper.set_active("vip", false);
-  node.keeper.set_active("vip", true);
-  node.keeper.allow(true);
+  node.keeper->allow(false);
+  node.keeper->set_active("vip", false);
+  node.keeper->set_active("vip", true);
+  node.keeper->allow(true);
   const Manager manager;
   manager.remove(vip);
   manager.remove("10.9.0.1");

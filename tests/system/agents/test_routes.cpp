@@ -38,11 +38,11 @@ std::string routes_of(const Hosts& hosts) { return hosts.here("ip -4 route show 
 /// Takes the address through maintenance mode, in which it has no lease.
 void unmanage_and_manage(const Folder& state) {
   relevo::io::Loop loop;
-  relevo::resmgr::LeaseKeeper keeper(loop, {state.path()});
-  keeper.set_active("vip", true);
-  keeper.allow(true);
-  keeper.set_unmanaged({"vip"});
-  keeper.set_unmanaged({});
+  relevo::resmgr::LeaseKeeper keeper(loop, state.path(), {});
+  keeper->set_active("vip", true);
+  keeper->allow(true);
+  keeper->set_unmanaged({"vip"});
+  keeper->set_unmanaged({});
 }
 
 }  // namespace
@@ -60,9 +60,9 @@ TEST_CASE("routes: those with the address as their source survive its removal, a
   SECTION("by the agent") { run_ipaddr2("stop", state, "10.9.0.100"); }
   SECTION("by the resource manager") {
     relevo::io::Loop loop;
-    relevo::resmgr::LeaseKeeper keeper(loop, {state.path()});
-    keeper.set_active("vip", true);
-    keeper.drop_addresses();
+    relevo::resmgr::LeaseKeeper keeper(loop, state.path(), {});
+    keeper->set_active("vip", true);
+    keeper->drop_addresses();
   }
   SECTION("by the kernel") {
     hosts.here(std::string(RELEVO_BUILD_DIR "/ocf/resource.d/heartbeat/IPaddr2 ") + relevo::net::route_guard_option +

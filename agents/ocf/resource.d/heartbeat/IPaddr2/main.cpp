@@ -5,15 +5,15 @@
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/lease_guard.hpp"
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/route_guard.hpp"
 #include "agents/ocf/resource.d/heartbeat/IPaddr2/run.hpp"
-#include "common/net/guarded_lease.hpp"
 #include "common/net/lease.hpp"
+#include "resmgr/lease/messages.hpp"
 
 int main(int argc, char** argv) {
   namespace agent = relevo::agents::ipaddr2;
   using relevo::agents::Answer;
   using relevo::agents::Call;
   if (argc == 3 && std::string_view(argv[1]) == relevo::net::route_guard_option) return agent::start_route_guard(argv[2]);
-  if (argc == 3 && std::string_view(argv[1]) == relevo::net::lease_guard_option) return agent::run_lease_guard(argv[2]);
+  if (argc == 3 && std::string_view(argv[1]) == relevo::lease::lease_guard_option) return agent::run_lease_guard(argv[2]);
   auto metadata = agent::metadata();
   relevo::agents::Handlers handlers;
   for (const auto* action : {"start", "stop", "monitor", "status", "validate-all"}) handlers[action] = agent::run_action;

@@ -2,7 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "common/base/rng.hpp"
-#include "common/net/guarded_lease.hpp"
+#include "resmgr/lease/messages.hpp"
 
 using namespace relevo;
 
@@ -17,16 +17,16 @@ TEST_CASE("cut-off rule: an exempt address stays without quorum, but not without
 
 TEST_CASE("cut-off rule: a message decodes to its rule, and a damaged one to a rule or to nothing") {
   const auto rule = GENERATE(CutOffRule{}, CutOffRule{165ms, true, {"a", "b"}});
-  const auto text = net::encode_cut_off_message({rule, "/run/with space/socket"});
-  const auto decoded = net::decode_cut_off_message(text);
+  const auto text = lease::encode_cut_off_message({rule, "/run/with space/socket"});
+  const auto decoded = lease::decode_cut_off_message(text);
   REQUIRE(decoded);
   CHECK(decoded->rule == rule);
   CHECK(decoded->membership_socket == "/run/with space/socket");
-  CHECK_FALSE(net::decode_cut_off_message("cut-off 10.0.0.1 2 3 4\n"));
+  CHECK_FALSE(lease::decode_cut_off_message("cut-off 10.0.0.1 2 3 4\n"));
   Rng rng(1);
   for (int round = 0; round < 1000; ++round) {
     auto damaged = text.substr(0, 1 + rng.below(text.size()));
     damaged[rng.below(damaged.size())] = static_cast<char>(rng.below(256));
-    if (const auto result = net::decode_cut_off_message(damaged)) CHECK(result->rule.exempt.size() <= 3);
+    if (const auto result = lease::decode_cut_off_message(damaged)) CHECK(result->rule.exempt.size() <= 3);
   }
 }

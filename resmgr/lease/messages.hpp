@@ -14,7 +14,7 @@
 #include "common/base/address.hpp"
 #include "common/base/cut_off_rule.hpp"
 
-namespace relevo::net {
+namespace relevo::lease {
 
 /// With this option and the directory of the lease records, IPaddr2 runs as the lease guard. Its standard input is a
 /// SOCK_SEQPACKET socket, on which it sends one byte when it is ready. A message that an older guard would misread
@@ -29,7 +29,7 @@ struct GuardedLease {
   Address ip;
   int interface = 0;          ///< index
   std::uint32_t created = 0;  ///< as in InterfaceAddress; the lease does not apply after the address is added again
-  std::chrono::steady_clock::time_point end;
+  Instant end;
 };
 
 [[nodiscard]] std::string encode_guarded_leases(const std::vector<GuardedLease>& leases);
@@ -38,7 +38,7 @@ struct GuardedLease {
 
 /// Renews all leases of the previous round at once, which are those that end at `from`.
 struct LeaseExtension {
-  std::chrono::steady_clock::time_point from, to;
+  Instant from, to;
 };
 /// The first byte of a guard that understands a LeaseExtension. An older guard sends 0.
 constexpr char guard_with_extensions = 1;
@@ -57,4 +57,4 @@ struct CutOffMessage {
 /// Returns nothing for any other message.
 [[nodiscard]] std::optional<CutOffMessage> decode_cut_off_message(std::string_view text);
 
-}  // namespace relevo::net
+}  // namespace relevo::lease

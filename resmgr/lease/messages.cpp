@@ -1,14 +1,14 @@
 // A message has one line for each lease: the resource, the address, its interface and creation time, and the end in ms.
 // A cut-off message has fields that are separated by null bytes: its name, the delay in ms, whether quorum is needed,
 // the socket, and the exempt primitives.
-#include "common/net/guarded_lease.hpp"
+#include "resmgr/lease/messages.hpp"
 
 #include <fmt/format.h>
 
 #include "common/base/text.hpp"
 #include "common/base/time.hpp"
 
-namespace relevo::net {
+namespace relevo::lease {
 namespace {
 constexpr std::string_view cut_off_message_name = "cut-off";
 }  // namespace
@@ -30,7 +30,7 @@ std::vector<GuardedLease> decode_guarded_leases(std::string_view message) {
     const auto interface = parse_uint(parts[2]), created = parse_uint(parts[3]), end = parse_uint(parts[4]);
     if (ip && interface && created && end)
       leases.push_back({parts[0], *ip, static_cast<int>(*interface), static_cast<std::uint32_t>(*created),
-                        std::chrono::steady_clock::time_point(std::chrono::milliseconds(*end))});
+                        Instant(std::chrono::milliseconds(*end))});
   }
   return leases;
 }
@@ -44,8 +44,7 @@ std::optional<LeaseExtension> decode_lease_extension(std::string_view message) {
   if (parts.size() != 3) return std::nullopt;
   const auto from = parse_uint(parts[1]), to = parse_uint(parts[2]);
   if (!from || !to) return std::nullopt;
-  using Time = std::chrono::steady_clock::time_point;
-  return LeaseExtension{Time(std::chrono::milliseconds(*from)), Time(std::chrono::milliseconds(*to))};
+  return LeaseExtension{Instant(std::chrono::milliseconds(*from)), Instant(std::chrono::milliseconds(*to))};
 }
 
 std::string encode_cut_off_message(const CutOffMessage& message) {
@@ -71,4 +70,4 @@ std::optional<CutOffMessage> decode_cut_off_message(std::string_view text) {
   return message;
 }
 
-}  // namespace relevo::net
+}  // namespace relevo::lease

@@ -1,0 +1,1 @@
+relevo_library(resmgr_lease PURE DEPS relevo_common_base)

@@ -1,0 +1,1 @@
+relevo_library(resmgr_lease_host SHELL DEPS relevo_resmgr_lease relevo_common_net)
