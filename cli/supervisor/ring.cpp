@@ -52,6 +52,7 @@ RingSummary summarize(const nlohmann::json& report) {
   summary.node = text_in(report, "name");
   summary.ring = text_in(report, "ring_id");
   summary.state = text_in(report, "state");
+  summary.has_left = report.value("has_left", false);
   if (const auto quorum = report.find("quorum"); quorum != report.end() && quorum->is_object()) {
     summary.quorate = quorum->value("quorate", false);
     summary.quorum_reason = verbatim(text_in(*quorum, "reason"));

@@ -31,6 +31,7 @@ struct RingSummary {
   std::vector<std::string> members;  ///< names
   std::vector<std::string> missing;  ///< configured and not in the ring
   bool has_joining_peer = false;     ///< a node that is reachable is not in the ring
+  bool has_left = false;  ///< the daemon has left the cluster, and only reports why
   std::vector<UserMessage> troubles;  ///< the problems that the daemon reports
 };
 [[nodiscard]] RingSummary summarize(const nlohmann::json& report);

@@ -119,13 +119,8 @@ class Supervisor {
   [[nodiscard]] bool alive(std::size_t i) const { return running_.daemons[i].process.pid != 0; }
   [[nodiscard]] bool any_alive() const { return alive(membershipd) || alive(resmgrd); }
 
-  [[nodiscard]] bool is_held(std::size_t i) const {
-    return i == resmgrd && !stopping_ && io::file_exists(resmgr_hold_file(root_));
-  }
-
   /// The resource manager is started once the membership daemon had a moment to open its socket.
   [[nodiscard]] bool may_start(std::size_t i) const {
-    if (is_held(i)) return false;
     return i == membershipd || !slots_[membershipd].wanted || io::file_exists(root_.membership_socket()) ||
            Clock::now() > slots_[membershipd].started + std::chrono::seconds(1);
   }
@@ -212,7 +207,7 @@ class Supervisor {
     for (std::size_t i = 0; i < slots_.size(); ++i) {
       if (!slots_[i].wanted || alive(i)) continue;
       const auto left = std::chrono::ceil<std::chrono::milliseconds>(slots_[i].due - Clock::now());
-      const std::chrono::milliseconds shortest(is_held(i) ? 50 : may_start(i) ? 0 : 5);
+      const std::chrono::milliseconds shortest(may_start(i) ? 0 : 5);
       next = std::min(std::max(left, shortest), next);
     }
     return next;
@@ -306,7 +301,7 @@ class Supervisor {
     record.quick_deaths = now - slot.started < quick_death ? record.quick_deaths + 1 : 0;
     if (!slot.killed && now - slot.started > calm) record.hangs = 0;
     slot.due = now + restart_delay(record.quick_deaths);
-    if (!is_held(i)) print_warning(msg::supervisor::daemon_restarting(daemon_names[i], record.last_end));
+    print_warning(msg::supervisor::daemon_restarting(daemon_names[i], record.last_end));
   }
 
   void look_for_the_hanging() {

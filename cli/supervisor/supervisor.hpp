@@ -27,9 +27,6 @@ constexpr std::chrono::seconds membership_stop_limit{10};
 /// The maximum startup time of a resource manager that is started only to stop the resources of the previous one.
 constexpr std::chrono::seconds start_limit{20};
 
-/// While this file exists, the supervisor starts the resource manager only to stop its resources.
-[[nodiscard]] inline std::string resmgr_hold_file(const io::Root& root) { return root.run_dir() + "/resmgr.hold"; }
-
 /// Returns the hidden command `relevo cluster supervise`, which runs the supervisor in the foreground.
 [[nodiscard]] Command supervise_command();
 

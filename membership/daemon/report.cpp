@@ -241,6 +241,7 @@ std::string status_report(const stack::Status& status, const config::ClusterConf
                     {"programs", program_list(facts)},
                     {"configuration", configuration_json(status.configuration)},
                     {"troubles", texts_of(facts.troubles)},
+                    {"has_left", facts.has_left},
                     {"restart_needed", facts.restart_needed},
                     {"can_withdraw_promise", true},
                     {"local_programs", facts.local_programs},

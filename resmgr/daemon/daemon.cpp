@@ -22,6 +22,7 @@
 #include "resmgr/daemon/acl_marker.hpp"
 #include "resmgr/daemon/actives_file.hpp"
 #include "resmgr/daemon/unit_keeper.hpp"
+#include "resmgr/model/run_standing.hpp"
 #include "resmgr/model/address_agent.hpp"
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/ocf.hpp"
@@ -49,6 +50,9 @@ std::string host_name() {
   if (::gethostname(name.data(), name.size() - 1) != 0) return "localhost";
   return name.data();
 }
+
+/// Returns whether `relevo run` has started this process.
+bool is_foreground_mode() { return std::getenv("RELEVO_SHORT_LIFETIMES") != nullptr; }
 
 }  // namespace
 
@@ -132,6 +136,11 @@ void Daemon::take_over(controller::Started& started) {
   started.lone_record = restart_files_.load_lone_record();
   if (auto kept = restart_files_.take_kept_attributes(); kept && !started.previous.attributes)
     started.previous.attributes = std::move(kept);
+  // `relevo run` probes its addresses before this process starts, and the first plan must know the result.
+  if (auto taken = io::read_file(model::run_attribute_path(root_.run_dir(), model::taken_attribute)); taken && !taken->empty()) {
+    if (!started.previous.attributes) started.previous.attributes.emplace();
+    started.previous.attributes->insert_or_assign(model::taken_attribute, std::move(*taken));
+  }
   const auto path = restart_files_.current_actives_path(root_);
   auto actives = load_actives(path);
   // After a power failure the main file may be damaged too, but then nothing is running.
@@ -348,8 +357,8 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
 
 void Daemon::make_lease_keeper() {
   lease::KeeperOptions options;
-  // `relevo run` sets this, because killing a container also kills the guard.
-  if (std::getenv("RELEVO_SHORT_LIFETIMES") != nullptr) options.guarded_margin = 1;
+  // Killing a container also kills the guard.
+  if (is_foreground_mode()) options.guarded_margin = 1;
   lease_guard_ = std::make_unique<LeaseGuard>(native_ipaddr2(), runner_->state_folder());
   leases_ = std::make_unique<LeaseKeeper>(loop_, runner_->state_folder(), options, lease_guard_.get());
   leases_->handlers = {
@@ -443,7 +452,10 @@ void Daemon::confirm_records() {
 RunConditions Daemon::run_conditions() {
   return {
       .has_killed_processes = [this](const std::string& resource) { return killed_agents_->has_processes(resource); },
-      .is_being_recorded = [this](const std::string& resource) { return actives_.is_being_added(resource); },
+      // `relevo run` removes the addresses of a killed process without that list, and must fail over with a stalled disk.
+      .is_being_recorded = [this, needs_record = !is_foreground_mode()](const std::string& resource) {
+        return needs_record && actives_.is_being_added(resource);
+      },
       // The DC gives up on an operation after its timeout plus cluster-delay, and a start must have ended by then.
       .longest_record_wait = [this] { return cib::duration_option(controller_.document(), "cluster-delay") / 2; },
       .on_record_timeout = [this](const std::string& resource) { stall_cleanup_.add(resource); }};

@@ -7,6 +7,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/explain.hpp"
 #include "common/message/codes/monitoring.hpp"
+#include "common/message/codes/run.hpp"
 #include "common/message/codes/scheduler.hpp"
 #include "resmgr/explain/text.hpp"
 #include "resmgr/forecast/positions.hpp"
@@ -279,6 +280,8 @@ class ExplanationBuilder {
         return msg::explain::score_ticket(ticket(one), constraint);
       case ScoreCause::shutdown_lock:
         return msg::explain::score_shutdown_lock();
+      case ScoreCause::taken:
+        return msg::run::score_taken();
       case ScoreCause::failed_unfencing:
         return msg::explain::score_failed_unfencing();
       case ScoreCause::provider_route:

@@ -80,6 +80,8 @@ std::string_view cause_name(ScoreCause cause) {
       return "ticket";
     case ScoreCause::shutdown_lock:
       return "shutdown lock";
+    case ScoreCause::taken:
+      return "another host holds it";
     case ScoreCause::failed_unfencing:
       return "failed unfencing";
     case ScoreCause::provider_route:

@@ -232,7 +232,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
                                  "resmgr/manifest/state", "resmgr/takeover", "resmgr/check_results"],
     "cli/hostd/metrics/endpoints": [*SHARED, "cli/hostd/core", "cli/hostd/metrics/render"],
     "cli/hostd/metrics": [*SHARED, "cli/hostd/core", "cli/hostd/daemon", "cli/hostd/api", "cli/hostd/metrics/endpoints"],
-    "cli/hostd/metricsd": [*SHARED, "cli/hostd/core", "cli/hostd/metrics/endpoints"],
+    "cli/hostd/metricsd": [*SHARED, "cli/hostd/core", "cli/hostd/metrics/endpoints", "cli/hostd/metrics/render"],
     "cli/hostd": [*SHARED, "cli/hostd/metrics", "cli/hostd/daemon", "cli/hostd/helper", "cli/hostd/pcsd"],
     # Agents
     "agents": [],

@@ -1,4 +1,4 @@
 relevo_library(cli_commands_run SHELL DEPS relevo_agents_tracker relevo_common_health relevo_common_script_scan
   relevo_cli_admin_cluster relevo_cli_admin_node relevo_cli_plans_run relevo_cli_session
   relevo_cli_supervisor relevo_cli_support relevo_common_base relevo_common_io relevo_common_log relevo_common_net
-  relevo_membership_seal)
+  relevo_membership_seal relevo_resmgr_model)

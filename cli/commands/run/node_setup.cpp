@@ -17,11 +17,10 @@
 #include <set>
 
 #include "cli/admin/cluster/vip_cluster.hpp"
-#include "cli/commands/run/address_probe.hpp"
+#include "cli/plans/run/configuration.hpp"
 #include "cli/session/address_conflicts.hpp"
 #include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/running.hpp"
-#include "cli/supervisor/supervisor.hpp"
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
@@ -30,6 +29,7 @@
 #include "common/net/addresses.hpp"
 #include "membership/seal/authkey.hpp"
 #include "membership/seal/keyring.hpp"
+#include "resmgr/events/log/event_log.hpp"
 
 namespace relevo::cli::run {
 namespace {
@@ -44,10 +44,17 @@ constexpr std::string_view run_directory_prefix = "relevo-run.";
 /// The daemons can rotate their own copy of the key.
 std::string key_source_path(const io::Root& root) { return root.authkey() + ".source"; }
 
+/// Returns an empty document if there is no readable one.
+cib::Document stored_cib(const io::Root& root) {
+  auto stored = io::read_file(root.cib_file()).and_then(cib::Document::parse);
+  return stored ? std::move(*stored) : cib::Document();
+}
+
 Status remove_stale_addresses(const io::Root& root, const std::optional<Input>& input) {
   std::set<std::string> virtual_ips;
-  for (const auto& file : {stored_file(root), input ? input->file : run_file::File()})
-    for (const auto& address : virtual_ips_of(file)) virtual_ips.insert(ip_text(address.ip));
+  for (const auto& file : {run_file::agreed_file(stored_cib(root)), input ? std::optional(input->file) : std::nullopt})
+    for (const auto groups = file.value_or(run_file::File()).groups; const auto& group : groups)
+      for (const auto& address : group.addresses) virtual_ips.insert(ip_text(run_file::ip_of(address)));
   const auto present = net::addresses();
   if (!present) return pass(present.error());
   for (const auto& address : *present) {
@@ -77,12 +84,27 @@ Status create_run_directory(const io::Root& root) {
   return fail(msg::run::no_memory_directory());
 }
 
-Status write_first_configuration(const io::Root& root, const run_file::File& file) {
-  // cluster.conf comes last, because it marks the node as set up.
-  return write_first_cib(root, file).and_then([&](run_file::FirstCib kind) {
-    const auto text = run_file::cluster_conf_text(file, "", run_file::first_config_version(file, kind));
-    return io::write_file_durably(root.cluster_conf(), text, 0644);
+/// The daemon refuses a key that is a link or that others can read, as a mounted secret usually is.
+Status write_key(const io::Root& root, const std::string& key) {
+  return io::write_file_durably(root.authkey(), key, 0400).and_then([&] {
+    return io::write_file_durably(key_source_path(root), key, 0400);
   });
+}
+
+bool has_usable_key(const io::Root& root) {
+  const auto key = io::read_file(root.authkey(), seal::max_key_file);
+  return key && seal::read_key_file(as_bytes(*key), root.authkey()) && supervisor::check_key(root, {});
+}
+
+/// The secret keys belong to the CIB.
+void remove_daemon_state(const io::Root& root) {
+  std::error_code ignored;
+  std::vector<fs::path> obsolete;
+  for (fs::directory_iterator entry(root.state_dir(), ignored), end; entry != end; entry.increment(ignored))
+    if (const auto name = entry->path().filename().string();
+        !name.starts_with(events::file_name) && name != "secret-keys")
+      obsolete.push_back(entry->path());
+  for (const auto& path : obsolete) fs::remove_all(path, ignored);
 }
 
 }  // namespace
@@ -101,7 +123,7 @@ Result<Input> read_input(const std::string& path) {
   return Input{std::move(*file), std::move(*key)};
 }
 
-Status check_local_node(const run_file::File& file) {
+Result<std::string> local_node(const run_file::File& file) {
   const auto present = net::addresses();
   if (!present) return pass(present.error());
   const auto local = std::ranges::find_if(file.nodes, [&](const auto& node) {
@@ -116,14 +138,13 @@ Status check_local_node(const run_file::File& file) {
   };
   if (!has_host_name(*local) && std::ranges::any_of(file.nodes, has_host_name))
     return fail(ErrorKind::invalid, msg::run::host_has_other_name(host, local->first));
-  return {};
+  return local->first;
 }
 
 bool lists_stored_node(const io::Root& root, const run_file::File& file) {
   const auto stored = supervisor::check_config(root);
   return stored && std::ranges::any_of(stored->nodes, [&](const auto& node) {
-           return file.nodes.contains(node.name) &&
-                  check_local_node({.nodes = {{node.name, node.addresses}}}).has_value();
+           return file.nodes.contains(node.name) && local_node({.nodes = {{node.name, node.addresses}}}).has_value();
          });
 }
 
@@ -149,51 +170,42 @@ Result<io::Fd> lock_state_directory(const io::Root& root) {
 
 bool has_stored_configuration(const io::Root& root) { return io::file_exists(root.cluster_conf()); }
 
-bool is_new_node(const io::Root& root) {
-  const auto stored = supervisor::check_config(root);
-  return stored ? !stored->raw.contains("totem.cluster_uuid") : !has_stored_configuration(root);
+run_file::View::Key compare_key(const io::Root& root, const std::string& key) {
+  using Key = run_file::View::Key;
+  const auto is_in = [&](const std::string& path) {
+    return io::read_file(path, seal::max_key_file).value_or("") == key;
+  };
+  return !is_in(key_source_path(root)) ? Key::other : is_in(root.authkey()) ? Key::same : Key::rotated;
 }
 
-run_file::File stored_file(const io::Root& root) {
-  const auto stored = io::read_file(root.cib_file()).and_then(cib::Document::parse);
-  return stored ? run_file::agreed_file(*stored).value_or(run_file::File()) : run_file::File();
-}
-
-Result<run_file::FirstCib> write_first_cib(const io::Root& root, const run_file::File& file) {
-  // The cluster may not know this node yet. With the addresses in their CIB, two new nodes could start them.
-  const auto kind =
-      address_in_use(virtual_ips_of(file)).empty() ? run_file::FirstCib::with_addresses : run_file::FirstCib::empty;
-  const auto document = run_file::first_cib(file, kind, session::local_host_facts(), io::local_now().at);
+Status reset_state(const io::Root& root, const Input& input, bool keeps_cib) {
+  const auto derive = [&](const cib::Document& stored) {
+    return run_file::first_cib(stored, input.file, session::local_host_facts(), io::local_now().at);
+  };
+  auto document = derive(keeps_cib ? stored_cib(root) : cib::Document());
+  if (!document) document = derive(cib::Document());
   if (!document) return pass(document.error());
-  std::error_code ignored;
-  fs::remove_all(fs::path(root.cib_file()).parent_path(), ignored);
+  // cluster.conf marks the node as set up, so the next process repeats a reset that was interrupted.
+  ::unlink(root.cluster_conf().c_str());
+  remove_daemon_state(root);
+  const auto layout = run_file::layout_of(input.file);
   return io::make_directories(fs::path(root.cib_file()).parent_path(), 0750)
       .and_then([&] { return io::write_file_durably(root.cib_file(), document->disk_text(), 0640); })
-      .map([&] { return kind; });
-}
-
-Status hold_resource_manager(const io::Root& root) {
-  return io::make_directories(root.run_dir(), 0755).and_then([&] {
-    return io::write_file_durably(supervisor::resmgr_hold_file(root), "", 0644);
-  });
-}
-
-bool is_other_key(const io::Root& root, const std::string& key) {
-  return io::read_file(key_source_path(root), seal::max_key_file).value_or("") != key;
+      .and_then([&] { return write_key(root, input.key); })
+      .and_then([&] {
+        const auto text = run_file::cluster_conf_text(layout, "", run_file::first_config_version(layout));
+        return io::write_file_durably(root.cluster_conf(), text, 0644);
+      });
 }
 
 Status prepare_node(const io::Root& root, const std::optional<Input>& input) {
   // Outside a container, the daemons can outlive this command. The supervisor then adopts them.
   if (supervisor::any_daemon(supervisor::what_runs(root))) return {};
   auto done = remove_stale_addresses(root, input).and_then([&] { return create_run_directory(root); });
-  if (done) done = hold_resource_manager(root);
+  if (done) done = io::make_directories(root.run_dir(), 0755);
   if (!done || !input) return done;
-  // The daemon refuses a key that is a link or that others can read, as a mounted secret usually is.
-  if (is_other_key(root, input->key))
-    for (const auto& path : {root.authkey(), key_source_path(root)})
-      if (done = io::write_file_durably(path, input->key, 0400); !done) return done;
-  // Until the node has been in a partition with quorum, a mistake in its first file may be what keeps it out.
-  return is_new_node(root) ? write_first_configuration(root, input->file) : Status();
+  const bool keeps_key = compare_key(root, input->key) != run_file::View::Key::other && has_usable_key(root);
+  return keeps_key ? Status() : write_key(root, input->key);
 }
 
 void remove_run_directory(const io::Root& root) {

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "cli/plans/run/configuration.hpp"
+#include "cli/plans/run/agreement.hpp"
 #include "cli/plans/run/file.hpp"
 #include "common/io/fd.hpp"
 #include "common/io/root.hpp"
@@ -18,8 +18,8 @@ struct Input {
 };
 /// Reads both files. A relative `key-file` is beside the file.
 Result<Input> read_input(const std::string& path);
-/// Errors: the file does not list this host.
-Status check_local_node(const run_file::File& file);
+/// Returns the name of this host in the file. Errors: the file does not list this host.
+Result<std::string> local_node(const run_file::File& file);
 /// Returns whether the file has the name under which this host was set up, whatever its address.
 [[nodiscard]] bool lists_stored_node(const io::Root& root, const run_file::File& file);
 /// Errors: the process lacks a network capability.
@@ -29,17 +29,12 @@ Status check_capabilities();
 Result<io::Fd> lock_state_directory(const io::Root& root);
 /// Returns whether the node was set up earlier, and can start without a file.
 [[nodiscard]] bool has_stored_configuration(const io::Root& root);
-/// Returns whether the node has never been in a partition with quorum.
-[[nodiscard]] bool is_new_node(const io::Root& root);
-/// Returns the agreed file of the stored CIB, or an empty one.
-[[nodiscard]] run_file::File stored_file(const io::Root& root);
-/// Replaces the CIB of a new node, and returns its kind. The resource manager must not be running.
-Result<run_file::FirstCib> write_first_cib(const io::Root& root, const run_file::File& file);
-/// Keeps the supervisor from starting the resource manager, until the StartGuard allows it.
-Status hold_resource_manager(const io::Root& root);
-/// Returns whether the key differs from the one with which the daemons were started.
-[[nodiscard]] bool is_other_key(const io::Root& root, const std::string& key);
-/// Removes the addresses that a killed process has left, and creates the files that the daemons need.
+/// Returns how the key of the daemons relates to this one.
+[[nodiscard]] run_file::View::Key compare_key(const io::Root& root, const std::string& key);
+/// Replaces the stored state by what follows from the file, and keeps the history. The daemons must have stopped.
+/// With `keeps_cib`, the file is applied to the stored CIB, so that standby nodes and other resources stay.
+Status reset_state(const io::Root& root, const Input& input, bool keeps_cib);
+/// Removes the addresses that a killed process has left, and creates the run directory and the key.
 Status prepare_node(const io::Root& root, const std::optional<Input>& input);
 /// Deletes the directory of the sockets and leases. The daemons must have stopped.
 void remove_run_directory(const io::Root& root);

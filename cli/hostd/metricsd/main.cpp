@@ -13,14 +13,17 @@
 #include "cli/hostd/core/host_metrics.hpp"
 #include "cli/hostd/metrics/endpoints/listener.hpp"
 #include "cli/hostd/metrics/endpoints/routes.hpp"
+#include "cli/hostd/metrics/render/writer.hpp"
 #include "cli/hostd/protocol/metrics_address.hpp"
 #include "common/args/daemon_options.hpp"
 #include "common/io/fd.hpp"
+#include "common/io/file.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/metrics.hpp"
 #include "common/message/codes/run.hpp"
 #include "common/version/version.hpp"
 #include "resmgr/events/log/file/file.hpp"
+#include "resmgr/model/run_standing.hpp"
 
 namespace {
 
@@ -44,6 +47,25 @@ std::string recent_history(const io::Root& root) {
   return range ? range->text : std::string();
 }
 
+/// The run directory is in memory, so this does not wait for a disk.
+model::RunStanding read_standing(const io::Root& root) {
+  const auto path = model::run_attribute_path(root.run_dir(), model::run_standing_attribute);
+  const auto text = io::read_file(path);
+  return text ? model::decode_run_standing(*text) : model::RunStanding{model::RunStanding::State::applying};
+}
+
+std::string standing_metrics(const model::RunStanding& standing) {
+  std::string text;
+  metrics::Writer out(text, "relevo_run_");
+  out.gauge("file_in_effect", "Whether the file of this node is in effect.");
+  out.add({}, standing.state == model::RunStanding::State::in_effect);
+  out.gauge("file_differs", "A node whose file differs from that of this node.");
+  for (const auto& node : standing.differing) out.add({{"node", node}}, 1);
+  out.gauge("host_missing", "A host that does not answer while the file of this node waits for it.");
+  for (const auto& node : standing.missing) out.add({{"node", node}}, 1);
+  return text;
+}
+
 int serve(const io::Root& root, const std::string& listen) {
   (void)log::init({.name = "relevo-metrics", .logfile = {}});
   if (!drop_capabilities()) return log_failure(msg::run::capabilities_not_dropped(io::errno_text(errno)));
@@ -61,11 +83,12 @@ int serve(const io::Root& root, const std::string& listen) {
          const auto text = std::make_shared<std::string>();
          loop.offload([text, root] { *text = recent_history(root); }, [text, done] { done(std::move(*text)); });
        }});
-  const auto listener = metrics::Listener::open(loop, *address, false,
-                                                [&](const io::HttpRequest& request, const io::HttpExchange& exchange) {
-                                                  if (!metrics::answer_unless_scrape(request, exchange, checker))
-                                                    metrics::answer_scrape(exchange, collector);
-                                                });
+  const auto answer = [&](const io::HttpRequest& request, const io::HttpExchange& exchange) {
+    const auto standing = read_standing(root);
+    if (!metrics::answer_unless_scrape(request, exchange, checker, model::run_warning("this node", standing).text()))
+      metrics::answer_scrape(exchange, collector, standing_metrics(standing));
+  };
+  const auto listener = metrics::Listener::open(loop, *address, false, answer);
   if (!listener) return log_failure(msg::metrics::address_unusable(listen, listener.error().reason));
   log::write(Level::notice, msg::metrics::listening(listen));
   loop.run();

@@ -3,11 +3,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <map>
 #include <set>
 
-#include "cli/plans/run/agreement.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/resource_view.hpp"
@@ -24,15 +22,12 @@ namespace {
 
 namespace vip = edit::vip;
 
-constexpr const char *record_set = "relevo-run", *record_name = "relevo-run-file", *history_name = "relevo-run-earlier";
-constexpr std::size_t max_earlier_files = 64;
+constexpr const char *record_set = "relevo-run", *record_name = "relevo-run-file";
 constexpr int preference_step = 100;
 
 vip::AddressArgument parsed_address(const std::string& address) {
   return vip::parse_address_argument(address).value_or(vip::AddressArgument{});
 }
-
-std::string id_of_address(const std::string& address) { return vip::address_id(parsed_address(address)); }
 
 vip::NewAddress build_address(const std::string& address, const AddressGroup& group, const vip::HostFacts& host) {
   const auto need = group.runs_without_quorum ? vip::QuorumNeed::never : vip::QuorumNeed::from_three_nodes;
@@ -163,27 +158,17 @@ Result<cib::Document> applied(const cib::Document& document, const edit::Draft& 
 
 }  // namespace
 
-std::string cluster_conf_text(const File& file, const std::string& uuid, std::uint64_t version) {
-  auto text = fmt::format("totem {{\n  version: 2\n  config_version: {}\n  cluster_name: {}\n", version, file.name);
-  if (!uuid.empty()) text += fmt::format("  cluster_uuid: {}\n", uuid);
-  if (file.profile != File().profile) text += fmt::format("  profile: {}\n", file.profile);
-  for (std::size_t link = 0; link < file.nodes.begin()->second.size(); ++link)
-    text += fmt::format("  interface {{\n    linknumber: {}\n    mcastport: {}\n  }}\n", link, file.port + link);
-  text += "}\nnodelist {\n";
-  for (const auto& [name, addresses] : file.nodes) {
-    text += fmt::format("  node {{\n    nodeid: {}\n    name: {}\n", node_id(name).value, name);
-    for (std::size_t link = 0; link < addresses.size(); ++link)
-      text += fmt::format("    ring{}_addr: {}\n", link, addresses[link]);
-    text += "  }\n";
-  }
-  return text + fmt::format("}}\nquorum {{\n  provider: corosync_votequorum\n{}}}\nlogging {{\n  to_syslog: no\n}}\n",
-                            file.nodes.size() == 2 ? "  two_node: 1\n" : "");
-}
+Address ip_of(const std::string& address) { return parse_ip(address.substr(0, address.find('/'))).value_or(Address{}); }
+
+std::string id_of_address(const std::string& address) { return vip::address_id(parsed_address(address)); }
 
 std::string agreed_text(const cib::Document& document) { return recorded_value(document, record_name); }
 
-bool was_replaced(const cib::Document& document, const std::string& digest) {
-  return std::ranges::count(words(recorded_value(document, history_name)), digest) != 0;
+bool has_all_addresses(const cib::Document& document, const File& file) {
+  auto missing = ids_of(file);
+  for (const auto& resource : document.section("resources").select_nodes(".//primitive"))
+    missing.erase(vip::id_of(resource.node()));
+  return missing.empty();
 }
 
 std::optional<File> agreed_file(const cib::Document& document) {
@@ -225,13 +210,7 @@ std::vector<UserMessage> write_file(edit::Draft& draft, const File& file, const 
   for (const auto& id : obsolete) vip::remove_by_id(draft.section("constraints"), id);
   // The cluster stops a deleted address as an orphan.
   for (const auto& id : removed) vip::remove_by_id(draft.section("resources"), id);
-  const auto old_text = agreed_text(draft.document()), text = shared_text(file);
-  if (!old_text.empty() && old_text != text) {
-    auto earlier = words(digest_of(old_text) + " " + recorded_value(draft.document(), history_name));
-    earlier.resize(std::min(earlier.size(), max_earlier_files));
-    set_property(draft, record_set, history_name, join(earlier, " "));
-  }
-  set_property(draft, record_set, record_name, text);
+  set_property(draft, record_set, record_name, shared_text(file));
   return edit::remove_lost_references(draft);
 }
 
@@ -251,23 +230,46 @@ void add_check_rule(edit::Draft& draft, const File& file, const std::string& id)
       write_preferences(draft, group, id);
 }
 
-std::uint64_t first_config_version(const File& file, FirstCib kind) {
-  constexpr auto range = agreed_config_version / 2;
-  const auto digest = digest_of(cluster_conf_text(file, "", 0));
-  std::uint64_t number = 0;
-  std::from_chars(digest.data(), digest.data() + digest.size(), number, 16);
-  return number % range + (kind == FirstCib::with_addresses ? range : 0);
+void write_interfaces(edit::Draft& draft, const File& file, const std::string& node) {
+  std::map<std::string, std::string> wanted;  // by resource
+  for (const auto& group : file.groups)
+    for (const auto& address : group.addresses) wanted[id_of_address(address)] = group.nic;
+  for (auto primitive : draft.section("resources").children("primitive")) {
+    const auto nic = wanted.find(vip::id_of(primitive));
+    if (nic == wanted.end()) continue;
+    const auto id = fmt::format("{}-on-{}", nic->first, node_id(node).value);
+    std::string common;
+    for (const auto& set : primitive.children("instance_attributes"))
+      if (const auto pair = set.find_child_by_attribute("nvpair", "name", "nic"); pair && !set.child("rule"))
+        common = xml::attribute_or(pair, "value");
+    if (common == nic->second) {
+      vip::remove_by_id(primitive, id);
+      continue;
+    }
+    const auto set = vip::element(primitive, "instance_attributes", id);
+    xml::set_attribute(set, "score", "1");
+    const auto rule = vip::element(set, "rule", id + "-rule");
+    xml::set_attribute(rule, "score", "0");
+    vip::set_node_expression(vip::element(rule, "expression", id + "-node"), node);
+    const auto pair = vip::element(set, "nvpair", id + "-nic");
+    xml::set_attribute(pair, "name", "nic");
+    xml::set_attribute(pair, "value", nic->second);
+  }
 }
 
-Result<cib::Document> first_cib(const File& file, FirstCib kind, const vip::HostFactsReader& host, WallTime now) {
-  const cib::Document nothing;
-  edit::Draft base(nothing);
+Result<cib::Document> first_cib(const cib::Document& stored, const File& file, const vip::HostFactsReader& host,
+                                WallTime now) {
+  edit::Draft base(stored);
   set_property(base, "cib-bootstrap-options", "stonith-enabled", "false");
+  std::vector<std::string> removed;
+  for (const auto& node : base.section("nodes").children("node"))
+    if (!file.nodes.contains(std::string(xml::attribute_or(node, "uname")))) removed.push_back(vip::id_of(node));
+  for (const auto& id : removed) vip::remove_by_id(base.section("nodes"), id);
   // With fewer than three nodes in its CIB, a lone node would start the addresses without quorum.
   for (const auto& [name, addresses] : file.nodes)
     xml::set_attribute(vip::element(base.section("nodes"), "node", std::to_string(node_id(name).value)), "uname", name);
-  auto empty = applied(nothing, base, now);
-  if (!empty || kind == FirstCib::empty) return empty;
+  auto empty = applied(stored, base, now);
+  if (!empty) return empty;
   edit::Draft draft(*empty);
   // A new node does not know the releases of the others.
   write_file(draft, file, host, vip::CheckForm::script);

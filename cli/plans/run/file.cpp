@@ -6,6 +6,7 @@
 #include <set>
 
 #include "cli/hostd/protocol/metrics_address.hpp"
+#include "common/base/interface_address.hpp"
 #include "common/base/text.hpp"
 #include "common/health/check.hpp"
 #include "common/health/timing.hpp"
@@ -42,10 +43,6 @@ bool is_name(const std::string& text, std::size_t max_length) {
 bool is_unicast(const Address& ip) {
   const auto first = ip.bytes[0];
   return ip.family == Address::Family::v4 ? first != 0 && first != 127 && first < 224 : first != 0 && first != 0xff;
-}
-
-bool is_link_local(const Address& ip) {
-  return ip.family == Address::Family::v6 && ip.bytes[0] == 0xfe && (ip.bytes[1] & 0xc0) == 0x80;
 }
 
 /// Returns the error without the secrets of the check that it quotes, because `relevo run` logs it.
@@ -255,7 +252,8 @@ std::vector<UserMessage> unusable_settings(const File& file) {
   std::vector<UserMessage> problems;
   for (const auto& group : file.groups) {
     for (const auto& address : group.addresses)
-      if (const auto ip = parse_ip(address.substr(0, address.find('/'))); ip && is_link_local(*ip) && group.nic.empty())
+      if (const auto ip = parse_ip(address.substr(0, address.find('/')));
+          ip && net::is_link_local(*ip) && group.nic.empty())
         problems.push_back(msg::run_host::link_local_needs_nic(address));
     for (const auto& check : group.checks)
       if (check.size() > max_check_size)

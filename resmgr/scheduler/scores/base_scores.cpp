@@ -6,6 +6,8 @@
 #include <set>
 #include <tuple>
 
+#include "common/base/text.hpp"
+#include "resmgr/model/run_standing.hpp"
 #include "resmgr/scheduler/input/history_queries.hpp"
 #include "resmgr/scheduler/input/unfencing.hpp"
 #include "resmgr/scheduler/scores/provider_scores.hpp"
@@ -35,6 +37,7 @@ class BaseScoreBuilder {
     }
     add_fail_counts();
     add_tickets();
+    add_taken_addresses();
     for (const auto n : this->nodes())
       if (is_passed_over(cluster_, cluster_.nodes[n])) add_failed_unfencing(n);
     add_provider_scores();
@@ -62,6 +65,7 @@ class BaseScoreBuilder {
         {row.resource, node, ScoreKind::allocation, because, score, row.number, std::nullopt, 0});
   }
   void add_locations();
+  void add_taken_addresses();
   void ban_unlisted_nodes(const std::vector<std::vector<bool>>& enabled,
                           const std::vector<std::vector<bool>>& exclusive);
   void add_health(ResourceIndex top);
@@ -252,6 +256,19 @@ void BaseScoreBuilder::add_provider_scores() {
   for (const auto& [address, node, is_routed] : provider_preferences(cluster_, result_.scores))
     if (scored.emplace(top_of(cluster_, address), node).second)
       add(address, node, is_routed ? ScoreCause::provider_route : ScoreCause::provider_access, provider_score);
+}
+
+/// Bans a virtual IP for which a node has found a holder outside the partition. It may stay on another node on which it
+/// is active, because that node may be the holder, and have joined since.
+void BaseScoreBuilder::add_taken_addresses() {
+  for (const auto reporter : nodes())
+    for (const auto& attribute : cluster_.nodes[reporter].attributes) {
+      if (attribute.name != model::taken_attribute || !cluster_.nodes[reporter].online) continue;
+      for (const auto& id : words(attribute.value))
+        if (const auto resource = find_resource(cluster_, id))
+          for (const auto is_active = active_nodes(*resource); const auto n : nodes())
+            if (n == reporter || !is_active[n.value]) add(*resource, n, ScoreCause::taken, ban);
+    }
 }
 
 /// Bans the resources whose ticket is not granted or is in standby.

@@ -29,6 +29,7 @@ enum class ScoreCause : std::uint8_t {
   failed_unfencing,     ///< See is_passed_over().
   provider_route,       ///< The provider routes the address to the node. See provider_preferences().
   provider_access,      ///< The node reaches the provider of the address. See provider_preferences().
+  taken,                ///< A host outside the partition holds the virtual IP.
   primary,              ///< The placement of the primary `other`, through the colocation `cause` or a group or bundle.
   dependent,            ///< The weighted preference of the dependent `other`, through the colocation `cause`.
   member,               ///< The score of `other`, which is a child of this resource or a later member of its group.

@@ -133,12 +133,7 @@ def reloads() -> None:
         with Ownership(lab) as address:
             active.shell(f"echo 'adresses: []' >> {FILE}")
             active.reload("nothing has changed")
-            active.write((1, 2, 3, 4), *changed)
-            active.reload("one node at a time")
             active.write((1, 2), *changed)
-            active.shell("echo >> /etc/run/authkey")
-            active.reload("authkey has changed")
-            active.shell("truncate --size=64 /etc/run/authkey")
             active.reload(f"the same file is loaded on {passive.name}")
             expect(not lab.owners(SECOND), "one node alone does not change the configuration")
             passive.write((1, 2), *changed)
@@ -205,7 +200,7 @@ def mistakes() -> None:
         for host in hosts[1:]:
             host.write((1, 2, 3), f"{VIP}/16")
             host.start()
-        hosts[1].wait_for("follows the cluster's configuration: another host holds")
+        hosts[1].wait_for("another host holds")
         time.sleep(2)
         expect(lab.owners() == ["nodo1"], "new nodes with a quorum of their own start no second copy")
         for host in (*hosts[1:], first):
@@ -245,13 +240,13 @@ def other_key() -> None:
             second.start()
             time.sleep(7)
             expect(lab.owners() == ["nodo1"], "the node with another key starts no second copy")
-            second.wait_for("reaches no other node")
+            second.wait_for("another host holds")
             second.write((1, 2), {"address": f"{VIP}/16", "prefer": "nodo1"})
             second.reload("loaded")
             first.stop()
             lab.wait_owner("nodo2")
             first.start()
-            first.wait_for("reaches no other node")
+            first.wait_for("another host holds")
             expect(first.stop() == 0, "a waiting node stops")
             first.shell("printf '%064d' 8 > /etc/run/authkey")
             first.start()
@@ -260,7 +255,7 @@ def other_key() -> None:
         first.stop(signal.SIGKILL)
         first.shell("printf '%064d' 9 > /etc/run/authkey")
         first.start()
-        first.wait_for("reaches no other node")
+        first.wait_for("another host holds")
         expect(first.stop() == 0, "a waiting node does not report the addresses of a killed process")
         second.stop()
         for host in hosts:
@@ -271,16 +266,14 @@ def other_key() -> None:
 
 
 def foreign_holder() -> None:
-    """Another program holds the second address of an entry, as during a migration. It returns once while the node is starting."""
+    """Another program holds the second address of an entry, as during a migration."""
     with hosts_of(2) as (lab, (first, second)), Ownership(lab) as address:
         second.shell(f"ip address add {VIP}/16 dev eth0")
         first.write((1, 2), {"address": [SECOND, f"{VIP}/16"]})
         first.start()
         first.wait_for("another host holds")
-        second.shell(f"ip address delete {VIP}/16 dev eth0")
-        first.wait_for("in sync with 1 of 1")
-        second.shell(f"ip address add {VIP}/16 dev eth0")
-        time.sleep(7)
+        lab.wait_owner("nodo1", address=SECOND)
+        expect(f"address-{VIP} cannot start" in first.shell("relevo status || true"), "the status names the address")
         second.shell(f"ip address delete {VIP}/16 dev eth0")
         lab.wait_owner("nodo1")
         expect(address.longest_overlap() == 0, "the node starts the address only after the other program has released it")
@@ -326,20 +319,15 @@ def removed_conflict() -> None:
         second.shell(f"ip address add {VIP}/16 dev eth0")
         first.write((1, 2), SECOND)
         first.start()
-        time.sleep(7)
-        expect(address.longest_overlap() == 0, "the node does not start the stored address")
-        first.wait_for("restart with an empty state directory")
-        first.stop()
-        first.shell("rm -r $RELEVO_ROOT")
-        first.start()
         lab.wait_owner("nodo1", address=SECOND)
-        expect(address.longest_overlap() == 0, "the advice of the log starts only the remaining address")
+        first.wait_for("another host holds")
+        expect(address.longest_overlap() == 0, "the node starts only the address of its file")
 
 
 def adopted_daemons() -> None:
-    """Outside a container, the daemons outlive the command. Another host holds the address when the command returns."""
+    """Outside a container, the daemons outlive the command. A listed host holds the address when the command returns."""
     with hosts_of(2) as (lab, (first, second)):
-        first.write((1,), f"{VIP}/16")
+        first.write((1, 2), f"{VIP}/16")
         first.start(container=())
         lab.wait_owner("nodo1")
         first.send(signal.SIGSTOP)
@@ -348,11 +336,7 @@ def adopted_daemons() -> None:
         second.shell(f"ip address add {VIP}/16 dev eth0")
         first.start(container=())
         lab.wait_owner("nodo2")
-        wait_until("the resource manager exits", lambda: not lab.pid_of("nodo1", "relevo-resmgrd"))
-        time.sleep(1)
-        first.seen = first.log.stat().st_size
-        time.sleep(6)
-        expect(b"resmgrd" not in first.log.read_bytes()[first.seen:], "the resource manager stays down during the conflict")
+        first.wait_for("another host holds")
         second.shell(f"ip address delete {VIP}/16 dev eth0")
         lab.wait_owner("nodo1")
 

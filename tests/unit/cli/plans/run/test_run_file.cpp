@@ -1,4 +1,4 @@
-// The file of `relevo run`: its errors, its CIB and the rules of agreement.
+// The file of `relevo run`: its errors, and what is derived from it.
 #include <catch2/catch.hpp>
 
 #include "cli/plans/run/agreement.hpp"
@@ -26,14 +26,14 @@ edit::vip::HostFacts outside_subnets(const Address& /*ip*/, const std::string& /
 
 TEST_CASE("'relevo run' routes an address outside the subnets, and another host does not change it") {
   const auto file = file_with(two_nodes, "[192.0.2.9]").value();
-  const auto routed = first_cib(file, FirstCib::with_addresses, outside_subnets, {}).value();
+  const auto routed = first_cib({}, file, outside_subnets, {}).value();
   const cib::ResourceView address(xml::find(routed.section("resources"), "primitive", "address-192.0.2.9"));
   CHECK(address.parameter("via") == "arp");
   CHECK(address.parameter("cidr_netmask") == "32");
   CHECK(address_warnings(file, outside_subnets).size() == 1);
   CHECK(address_warnings(file, in_subnet).empty());
 
-  const auto plain = first_cib(file, FirstCib::with_addresses, in_subnet, {}).value();
+  const auto plain = first_cib({}, file, in_subnet, {}).value();
   edit::Draft stays_routed(routed), stays_plain(plain);
   write_file(stays_routed, file, in_subnet, edit::vip::CheckForm::script);
   write_file(stays_plain, file, outside_subnets, edit::vip::CheckForm::script);
@@ -92,20 +92,19 @@ TEST_CASE("neither an error nor the masked file of 'relevo run' shows the secret
 TEST_CASE("removing an address from the file of 'relevo run' leaves nothing of it in the CIB") {
   const auto before =
       file_with(two_nodes, "[10.0.0.9, {address: [10.0.0.7, 10.0.0.8], prefer: b, checks: tcp 80}]").value();
-  const auto document = first_cib(before, FirstCib::with_addresses, in_subnet, {}).value();
+  const auto document = first_cib({}, before, in_subnet, {}).value();
   edit::Draft draft(document);
   write_file(draft, before, in_subnet, edit::vip::CheckForm::script);
   CHECK(draft.operations().empty());
   write_file(draft, file_with(two_nodes).value(), in_subnet, edit::vip::CheckForm::script);
-  const auto fresh = first_cib(file_with(two_nodes).value(), FirstCib::with_addresses, in_subnet, {}).value();
+  const auto fresh = first_cib({}, file_with(two_nodes).value(), in_subnet, {}).value();
   for (const auto* section : {"resources", "constraints"})
     CHECK(xml::print(draft.document().section(section)) == xml::print(fresh.section(section)));
-  CHECK(was_replaced(draft.document(), digest_of(shared_text(before))));
 }
 
 TEST_CASE("an administrator's constraint on a removed address or tracker does not block the file of 'relevo run'") {
   const auto before = file_with(two_nodes, "[10.0.0.9, {address: 10.0.0.7, checks: tcp 80}]").value();
-  const auto document = first_cib(before, FirstCib::with_addresses, in_subnet, {}).value();
+  const auto document = first_cib({}, before, in_subnet, {}).value();
   constexpr std::string_view own_constraints =
       "<rsc_colocation id='apart' rsc='address-10.0.0.9' with-rsc='address-10.0.0.7' score='-5'/>"
       "<rsc_location id='my-ban' rsc='vip-checks-clone' node='b' score='-INFINITY'/>";
@@ -117,25 +116,35 @@ TEST_CASE("an administrator's constraint on a removed address or tracker does no
   CHECK(cib::apply(document, {draft.operations(), "a", "run", "root", WallTime{1}}).has_value());
 }
 
-TEST_CASE("a file is applied only if it is new, all online nodes have it, and the cluster keeps its quorum") {
-  const auto current = config::parse_cluster_config(cluster_conf_text(file_with(two_nodes).value(), "", 0), "").value();
-  const auto file = file_with(three_nodes).value();
-  const auto digest = digest_of(shared_text(file));
-  const auto is_new = announcement(digest, true), is_old = announcement(digest, false);
-  const auto obstacle = [&](const Partition& partition) {
-    const auto agreed = check_agreement(current, file, partition);
-    return agreed ? UserMessage() : agreed.error().reason;
-  };
-  CHECK(obstacle({{"a", "b"}, true, {{"a", is_new}, {"b", is_old}}}).empty());
-  CHECK(obstacle({{"a", "b"}, true, {{"a", is_new}}}) == msg::run::nodes_differ("b"));
-  CHECK(obstacle({{"a", "b"}, true, {{"a", is_old}, {"b", is_old}}}) == msg::run::file_superseded());
-  CHECK(obstacle({{"a", "b"}, false, {{"a", is_new}, {"b", is_new}}}) == msg::run::no_quorum());
-  CHECK(obstacle({{"a"}, true, {{"a", is_new}}}) == msg::run::quorum_would_be_lost());
-  CHECK(!check_transition(current, file_with("{a: 10.0.0.1, c: 10.0.0.3}").value()));
-  CHECK(!check_transition(current, file_with("{a: 10.0.0.1, b: 10.0.0.3}").value()));
-  auto other_port = file;
-  ++other_port.port;
-  CHECK(!check_transition(current, other_port));
+TEST_CASE("cluster.conf gives back the layout from which it was written") {
+  auto layout = layout_of(file_with(three_nodes).value());
+  layout.without_vote = {"c"};
+  const auto text = cluster_conf_text(layout, "uuid", 7);
+  CHECK(layout_of(config::parse_cluster_config(text, "").value()) == layout);
+  CHECK(layout_of(config::parse_cluster_config(text + "totem {\n  token: 5000\n}\n", "").value()).has_other_settings);
+}
+
+TEST_CASE("the interface and the metrics address need not agree") {
+  const auto one = version_of(file_with(two_nodes, "[{address: 10.0.0.9, nic: eth0}]").value());
+  auto other = file_with(two_nodes).value();
+  other.metrics = "10.0.0.2";
+  CHECK(version_of(other)->shared_digest == one->shared_digest);
+  CHECK(version_of(other)->digest != one->digest);
+  other.groups.front().stays = true;
+  CHECK(version_of(other)->shared_digest != one->shared_digest);
+}
+
+TEST_CASE("a new start from the file keeps a node in standby, and drops a removed one") {
+  const auto before = first_cib({}, file_with(three_nodes).value(), in_subnet, {}).value();
+  auto standby =
+      before.section("nodes").find_child_by_attribute("node", "uname", "a").append_child("instance_attributes");
+  xml::set_attribute(standby, "id", "standby-of-a");
+  const auto file = file_with(two_nodes, "[10.0.0.8]").value();
+  const auto after = first_cib(before, file, in_subnet, {}).value();
+  CHECK(xml::find(after.section("nodes"), "instance_attributes", "standby-of-a"));
+  CHECK_FALSE(after.section("nodes").find_child_by_attribute("node", "uname", "c"));
+  CHECK(has_all_addresses(after, file));
+  CHECK_FALSE(has_all_addresses(after, file_with(two_nodes).value()));
 }
 
 }  // namespace relevo::cli::run_file::file_test
