@@ -294,11 +294,11 @@ void AddressAssigner::publish() {
   WantedAttributes all;
   for (auto& [name, value] : wanted) all[{node_, name}] = std::move(value);
   routes_.reconcile(document, all);
-  send(std::move(all));
+  send(all);
 }
 
 /// A write that is still on its way is repeated only after a second, although each change of the CIB leads here.
-void AddressAssigner::send(WantedAttributes wanted) {
+void AddressAssigner::send(const WantedAttributes& wanted) {
   auto earlier = std::exchange(sent_, wanted);
   if (wanted.empty()) return publish_timer_.cancel();
   if (loop_.now() >= resend_at_) {

@@ -62,7 +62,7 @@ class AddressAssigner {
   void alert(const Entry& entry);
   void publish();
   void publish_and_advance();
-  void send(WantedAttributes wanted);
+  void send(const WantedAttributes& wanted);
 
   io::Loop& loop_;
   io::Root root_;

@@ -8,7 +8,7 @@
 #include "common/message/codes/via.hpp"
 #include "common/net/tcp_probe.hpp"
 #include "resmgr/assignment/hook/hook.hpp"
-#include "resmgr/metadata/resource_agents.hpp"
+#include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/model/fence_parameters.hpp"
 #include "resmgr/model/via.hpp"
 

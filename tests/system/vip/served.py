@@ -39,7 +39,7 @@ def killed_holder() -> None:
         wait_until("the addresses have a long lifetime", lambda: len(re.findall(r"valid_lft [78]sec", ip(lab, "nodo1", "address"))) == 2)
         lab.kill_supervisors("nodo1")
         pids = [lab.pid_of("nodo1", "IPaddr2", "--lease-guard"), lab.pid_of("nodo1", "relevo-resmgrd"), lab.pid_of("nodo1", "relevo-membershipd")]
-        for pid in filter(None, pids):
+        for pid in [one for one in pids if one]:
             with contextlib.suppress(ProcessLookupError):
                 os.kill(pid, signal.SIGKILL)
         wait_until("nodo2 has both addresses", lambda: has_ipv6(lab, "nodo2") and "nodo2" in lab.owners())
