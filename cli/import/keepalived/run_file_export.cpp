@@ -9,6 +9,7 @@
 #include "common/message/codes/import_run_file.hpp"
 #include "common/message/codes/keepalived.hpp"
 #include "common/message/codes/run.hpp"
+#include "common/xml/chars.hpp"
 
 namespace relevo::cli::keepalived {
 namespace {
@@ -40,6 +41,12 @@ class RunFileConverter {
     findings_.add(Finding::Kind::warning, at, std::move(message));
   }
 
+  /// keepalived accepts any bytes, but the file and the CIB hold only UTF-8 text.
+  void require_text(const std::string& text, const SourceLocation& at) {
+    if (xml::first_bad_character(text) != std::string::npos)
+      errors_.insert(msg::import_run_file::invalid_character(to_string(at)));
+  }
+
   /// `owner` is an instance or a sync group. Without a recipient, keepalived sends no mail.
   void refuse_notifications(const auto& owner, const Configuration& configuration) {
     for (const auto& script : owner.scripts)
@@ -50,6 +57,7 @@ class RunFileConverter {
   void add_node(const NodeFile& node) {
     const auto& configuration = node.configuration;
     const SourceLocation whole_file{configuration.file, 0};
+    require_text(node.name, whole_file);
     auto& addresses = file_.nodes[node.name];
     if (configuration.load_balancing) refuse_if(true, *configuration.load_balancing, "virtual_server");
     if (!configuration.routes.empty()) refuse_if(true, configuration.routes[0].at, "static_routes");
@@ -57,6 +65,7 @@ class RunFileConverter {
     if (!configuration.interface_delays.empty()) warn(whole_file, msg::import_run_file::interface_delays_dropped());
     for (const auto& group : configuration.groups) refuse_notifications(group, configuration);
     for (const auto& instance : configuration.instances) {
+      require_text(instance.source, instance.at);
       if (addresses.empty() && !instance.source.empty()) addresses = {instance.source};
       if (!instance.routes.empty()) refuse_if(true, instance.routes[0].at, "virtual_routes");
       refuse_notifications(instance, configuration);
@@ -184,10 +193,12 @@ class RunFileConverter {
     std::set<std::string> texts;
     for (const auto& by_node : by_check) {
       const auto differs = [&](const NodeCheck& one) { return one.check->command != by_node[0].check->command; };
-      if (const auto converted = convert_check(by_node, virtual_ips, facts_.has_default_user, findings_))
+      const auto converted = convert_check(by_node, virtual_ips, facts_.has_default_user, findings_);
+      if (converted)
         texts.insert(converted->begin(), converted->end());
       else
         refuse_difference(std::find_if(by_node.begin(), by_node.end() - 1, differs)->node);
+      require_text(join(converted.value_or(Words()), " "), by_node[0].check->at);
     }
     return {texts.begin(), texts.end()};
   }
@@ -201,6 +212,7 @@ class RunFileConverter {
       warn(service.at, msg::import_run_file::advert_interval_dropped(service.name));
     // keepalived has no quorum.
     run_file::AddressGroup group{.nic = nic_of(service), .checks = checks_of(service), .runs_without_quorum = true};
+    require_text(group.nic, service.at);
     for (const auto& address : service.addresses)
       group.addresses.push_back(fmt::format("{}/{}", address.ip, address.prefix));
     auto ranked = service.candidates;

@@ -19,6 +19,10 @@ vrrp_script in_group {
     script "/bin/cat /tmp/for-group"
     user nobody haclient
 }
+vrrp_script one_group {
+    script "/bin/sh -c '! cat /tmp/for-group'"
+    user nobody
+}
 vrrp_instance VI_1 {
     interface eth0
     use_vmac vrrp_ext
@@ -37,7 +41,7 @@ vrrp_instance VI_1 {
 """
 # The kernel refuses this route, because its gateway is on no local network.
 BAD_ROUTE = "virtual_routes { 10.99.0.0/16 via 10.98.0.1 dev eth0 }"
-CHECKS = 'track_script {\napp\nin_group\n}\nnotify_master "/bin/sh /tmp/notify"'
+CHECKS = 'track_script {\napp\nin_group\none_group\n}\nnotify_master "/bin/sh /tmp/notify"'
 
 
 def write(lab: Lab, more: str) -> None:
@@ -67,6 +71,7 @@ def test() -> None:
         lab.sh("nodo2", "sh", "-c", f"systemd-run -p Type=forking {manual_start}" if has_systemd else manual_start)
         for node in lab.nodes():
             lab.sh(node, "sh", "-c", "setsid -f sh -c 'echo $$ > /tmp/app.pid; exec sleep 4711' >/dev/null 2>&1;"
+                   "sed -i '/^haclient:/s/[^:]*$/nobody/' /etc/group;"
                    "install -m 640 -g haclient /dev/null /tmp/for-group;"
                    "echo '(sleep 1; echo output; touch /tmp/survived) &' > /tmp/notify")
         wait_until("keepalived has the address", lambda: interface_with_address(lab, "nodo1") == "vrrp_ext", 60)

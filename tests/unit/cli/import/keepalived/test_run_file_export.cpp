@@ -122,3 +122,8 @@ TEST_CASE("keepalived: a refusal of the run file names only a keyword that the f
   CHECK_THAT(convert_pair({.instance = "interface eth0\ntrack_interface { eth1 }"}).error, Contains("track_interface"));
   CHECK(convert_pair({.instance = "interface eth0\nsmtp_alert"}).error.empty());
 }
+
+TEST_CASE("keepalived: text that is not UTF-8 is refused for the run file", "[keepalived]") {
+  CHECK_THAT(convert_pair({"script /pr\xfc"}).error, Contains("n1:2: a name or a command"));
+  CHECK_THAT(convert_pair({.instance = "interface \xfc"}).error, Contains("is not UTF-8"));
+}
