@@ -10,6 +10,7 @@
 #include "cli/plans/run/configuration.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/run.hpp"
+#include "common/net/announce.hpp"
 #include "common/net/host.hpp"
 
 namespace relevo::cli::run {
@@ -71,6 +72,8 @@ Instant AddressWatch::poll(Instant now) {
     // An interface that appears later must be probed before the address starts on it.
     if (!link) links_due_ = now;
   }
+  if (const io::Fd socket(verdict.announcements.empty() ? -1 : net::open_arp_socket()); socket.valid())
+    for (const auto& ip : verdict.announcements) (void)net::announce(*addresses_.at(ip).link, ip, socket.get());
   for (const auto& note : verdict.notes) log::write(note);
   taken_.clear();
   for (const auto& ip : verdict.taken) taken_ += (taken_.empty() ? "" : " ") + addresses_.at(ip).id;

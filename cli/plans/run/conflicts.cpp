@@ -135,7 +135,8 @@ bool Conflicts::is_urgent(const Watch& watch, const Holdings& holdings, Instant 
   if (!watch.local_since || watch.is_taken || now - *watch.local_since < quiet_interval) return true;
   const auto is_undecided = [&](const auto& rival) {
     const auto* host = host_of(rival.first, holdings);
-    return host != nullptr ? now - rival.second.first < quiet_interval : !rival.second.is_reported;
+    return rival.second.unanswered > 0 ||
+           (host != nullptr ? now - rival.second.first < quiet_interval : !rival.second.is_reported);
   };
   return std::ranges::any_of(holdings.hosts, [](const auto& host) { return !host.is_self && !host.is_member; }) ||
          std::ranges::any_of(watch.rivals, is_undecided);
@@ -152,6 +153,12 @@ void Conflicts::probe_round(const Holdings& holdings, Instant now, Verdict& out)
     out.probes.push_back({ip, ip});
     watch.first_probe = watch.first_probe.value_or(now);
     watch.last_probe = now;
+    // Rule 4. The first announcement is early, because clients get no answer until then.
+    const auto has_left = [](const auto& rival) {
+      return rival.second.unanswered == 1 || rival.second.unanswered == silent_probes;
+    };
+    if (watch.local_since && !watch.is_taken && std::ranges::any_of(watch.rivals, has_left))
+      out.announcements.push_back(ip);
     for (auto& [mac, rival] : watch.rivals) ++rival.unanswered;
   };
   for (auto& [ip, watch] : watches_) {

@@ -5,7 +5,7 @@
 // 2. A holder yields only to a host that its file lists, and that has answered for longer than a lease.
 // 3. The host with the higher address yields first. The other one yields only if the answers go on, because it cannot
 //    know whether the first one lists it.
-// 4. The address is free again when the answers stop, or when another member holds it.
+// 4. The address is free again when the answers stop, or when another member holds it. A holder then announces it.
 #pragma once
 
 #include <array>
@@ -53,8 +53,9 @@ struct Probe {
 /// The result of a step.
 struct Verdict {
   std::vector<Probe> probes;
-  std::set<Address> taken;  ///< these must not run here, or start in the partition
-  bool is_complete = true;  ///< every address has had time for a first answer
+  std::vector<Address> announcements;  ///< a rival has left, and clients may still send to it
+  std::set<Address> taken;             ///< these must not run here, or start in the partition
+  bool is_complete = true;             ///< every address has had time for a first answer
   std::vector<Note> notes;
   Instant deadline;  ///< of the next step
 };

@@ -17,6 +17,7 @@ struct Watcher {
       const auto verdict = conflicts.step(holdings, now);
       for (const auto& probe : verdict.probes)
         if (answers.contains(probe.target)) conflicts.on_answer(probe.target, {2, 0, 0, 0, 0, 1}, now);
+      announcements += verdict.announcements.size();
       notes.insert(notes.end(), verdict.notes.begin(), verdict.notes.end());
       if (std::exchange(is_taken, verdict.taken.contains(vip)) != is_taken) return now - start;
     }
@@ -30,6 +31,7 @@ struct Watcher {
   Conflicts conflicts;
   Instant now{100s};
   bool is_taken = false;
+  std::size_t announcements = 0;
   std::vector<Note> notes;
 };
 
@@ -50,6 +52,14 @@ TEST_CASE_METHOD(Watcher, "a holder only warns about a host that is not listed, 
   CHECK_FALSE(time_to_change());
   REQUIRE(notes.size() == 1);
   CHECK(notes.front().message.is(msg::run::address_shared));
+}
+
+TEST_CASE_METHOD(Watcher, "a holder announces its address when another host has stopped answering for it") {
+  REQUIRE_FALSE(time_to_change());
+  CHECK(announcements == 0);
+  answers.clear();
+  REQUIRE_FALSE(time_to_change());
+  CHECK(announcements == 2);
 }
 
 TEST_CASE_METHOD(Watcher, "a holder leaves a copy on a member to the cluster") {
