@@ -6,6 +6,8 @@
 #include "common/message/codes/agent.hpp"
 #include "common/message/codes/via.hpp"
 #include "common/net/addresses.hpp"
+#include "common/net/host_interface.hpp"
+#include "common/net/lease.hpp"
 #include "resmgr/model/ocf.hpp"
 
 namespace relevo::agents::ipaddr2 {
@@ -86,6 +88,11 @@ namespace {
 
 std::optional<Answer> read_interface(const Call& call, Settings& s) {
   s.nic = call.parameter_or("nic", "");
+  if (const auto own = net::read_host_interface(s.state_folder, s.resource)) {
+    // The interface may have been changed since the start.
+    const auto started = call.action() == "stop" ? net::read_lease(s.state_folder, s.resource) : std::nullopt;
+    s.nic = started && !own->empty() ? started->interface_name : *own;
+  }
   s.label = call.parameter_or("iflabel", "");
   if (const auto colon = s.nic.find(':'); colon != std::string::npos) {
     if (s.label.empty()) s.label = s.nic.substr(colon + 1);

@@ -14,7 +14,7 @@ namespace relevo::model {
 /// The transient attribute with the IDs of the virtual IPs that a host outside the partition holds. Such an address
 /// stops on the node that sets this, and starts nowhere.
 inline constexpr const char* taken_attribute = "relevo-run-taken";
-/// The transient attribute with the result of encode(). It is absent while there is nothing to report.
+/// The transient attribute with the result of encode(). It is absent while run_warning() is empty.
 inline constexpr const char* run_standing_attribute = "relevo-run-standing";
 /// The run directory has a copy of each attribute under its name, for the time without a resource manager.
 [[nodiscard]] inline std::string run_attribute_path(const std::string& run_dir, const char* attribute) {
@@ -30,7 +30,7 @@ struct RunStanding {
   bool operator==(const RunStanding&) const = default;
 };
 
-/// Returns an empty string if the file is in effect, and no node has another one.
+/// Returns an empty string if the file is in effect, no node has another one, and no host is missing.
 [[nodiscard]] std::string encode(const RunStanding& standing);
 /// Reads the result of encode(). An unknown state counts as `waiting`.
 [[nodiscard]] RunStanding decode_run_standing(std::string_view text);

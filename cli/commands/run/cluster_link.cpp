@@ -98,7 +98,6 @@ void ClusterLink::read_cib(View& view) {
       if (instance.is_serving && instance.node != view.node) holders_[instance.primitive] = instance.node;
     has_all_addresses_ = !agreed_ || run_file::has_all_addresses(document, agreed_->file);
     lacks_rules_ = agreed_ && !run_file::addresses_without_check_rule(document, agreed_->file).empty();
-    interfaces_of_.reset();
   }
   view.agreed = agreed_;
   view.has_all_addresses = has_all_addresses_;
@@ -136,15 +135,6 @@ Status ClusterLink::perform(const run_file::Decision& decision) {
   if (decision.file) return write_file(*decision.file);
   if (decision.layout) return write_layout(*decision.layout);
   return clean_up();
-}
-
-Status ClusterLink::write_interfaces(const run_file::VersionPtr& own) {
-  if (interfaces_of_ == own) return {};
-  interfaces_of_ = own;
-  auto done = commit(
-      [&](edit::Draft& draft) { run_file::write_interfaces(draft, own->file, session_->snapshot().local_node); });
-  if (!done) interfaces_of_.reset();
-  return done;
 }
 
 Status ClusterLink::write_file(const run_file::File& file) {

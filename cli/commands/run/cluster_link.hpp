@@ -29,8 +29,6 @@ class ClusterLink {
   Status publish(const std::vector<std::pair<const char*, std::string>>& attributes);
   /// Performs a Decision::Action that changes the cluster.
   Status perform(const run_file::Decision& decision);
-  /// Makes the addresses use the interfaces of this file on this node.
-  Status write_interfaces(const run_file::VersionPtr& own);
 
  private:
   using Clock = std::chrono::steady_clock;
@@ -56,7 +54,6 @@ class ClusterLink {
   std::string cib_text_;
   std::map<std::string, std::string> holders_;  ///< the node of each resource that runs on another one
   bool has_all_addresses_ = true, lacks_rules_ = false;
-  run_file::VersionPtr interfaces_of_;  ///< the file whose interfaces the current CIB has
 
   std::set<std::string> on_members_;
   std::optional<Clock::time_point> rules_missing_since_;

@@ -92,6 +92,8 @@ void Foreground::load(Input input, run_file::Agreement::Source source) {
   for (const auto& warning : run_file::address_warnings(input.file, session::local_host_facts()))
     log::write(Level::warning, warning);
   for (const auto& warning : host_warnings(input.file)) log::write(Level::warning, warning);
+  if (const auto written = write_host_interfaces(root_, input.file); !written)
+    log::write(Level::error, written.error().reason);
   self_ = local_node(input.file).value_or(self_);
   own_ = run_file::version_of(input.file);
   input_ = std::move(input);
@@ -122,6 +124,7 @@ int Foreground::run() {
     if (is_turn) observe(monotonic_now());
     const auto next_probe = addresses_.poll(monotonic_now());
     const bool has_new_verdict = std::exchange(last_taken_, addresses_.taken()) != addresses_.taken();
+    if (has_new_verdict) last_change_ = monotonic_now();
     // Nothing may start an address before it has been probed.
     if (!addresses_.is_complete())
       next_turn_ = next_probe;
@@ -201,10 +204,11 @@ Status Foreground::publish(const Decision& decision) {
   }
   if (!is_running) return {};
   // The announcement comes last, because it lets another node apply the file and start its addresses.
-  return cluster_.publish({{model::taken_attribute, addresses_.taken()},
-                           {model::run_standing_attribute, model::encode(standing)},
-                           {run_file::shared_attribute, decision.announcement.shared},
-                           {run_file::announcement_attribute, decision.announcement.loaded}});
+  return cluster_.publish(
+      {{model::taken_attribute, addresses_.taken()},
+       {model::run_standing_attribute, model::run_warning("", standing).empty() ? "" : model::encode(standing)},
+       {run_file::shared_attribute, decision.announcement.shared},
+       {run_file::announcement_attribute, decision.announcement.loaded}});
 }
 
 void Foreground::save_attribute(const char* name, const std::string& value) {
@@ -221,7 +225,7 @@ Status Foreground::perform(const Decision& decision) {
   using Action = Decision::Action;
   switch (decision.action) {
     case Action::none:
-      return own_ && view_.is_quorate ? cluster_.write_interfaces(own_) : Status();
+      return {};
     case Action::start:
     case Action::stop:
       children_.want_daemons(decision.action == Action::start);

@@ -27,6 +27,7 @@
 #include "common/log/log.hpp"
 #include "common/message/codes/run.hpp"
 #include "common/net/addresses.hpp"
+#include "common/net/host_interface.hpp"
 #include "membership/seal/authkey.hpp"
 #include "membership/seal/keyring.hpp"
 #include "resmgr/events/log/event_log.hpp"
@@ -206,6 +207,18 @@ Status prepare_node(const io::Root& root, const std::optional<Input>& input) {
   if (!done || !input) return done;
   const bool keeps_key = compare_key(root, input->key) != run_file::View::Key::other && has_usable_key(root);
   return keeps_key ? Status() : write_key(root, input->key);
+}
+
+Status write_host_interfaces(const io::Root& root, const run_file::File& file) {
+  // An address that the file omits keeps its interface, because the cluster may still run it.
+  const auto directory = root.prefix + "/run/resource-agents";
+  auto done = io::make_directories(directory, 0755);
+  for (const auto& group : file.groups)
+    for (const auto& address : group.addresses)
+      if (done)
+        done = io::write_file_durably(net::host_interface_path(directory, run_file::id_of_address(address)), group.nic,
+                                      0644);
+  return done;
 }
 
 void remove_run_directory(const io::Root& root) {

@@ -18,6 +18,7 @@
 #include "common/message/codes/general.hpp"
 #include "common/message/codes/via.hpp"
 #include "common/net/host.hpp"
+#include "common/net/host_interface.hpp"
 #include "common/systemd/client.hpp"
 #include "resmgr/doctor/configuration_test.hpp"
 #include "resmgr/doctor/containers.hpp"
@@ -73,7 +74,8 @@ UserMessage interface_problem(const ResourceCheck& check, takeover::Coverage& co
   // The agent's own validation handles the other forms of the netmask.
   if (!value("netmask").empty() || (!value("cidr_netmask").empty() && prefix.value_or(UINT64_MAX) > 128)) return {};
   coverage.add(takeover::check::interface);
-  const auto nic = value("nic").substr(0, value("nic").find(':'));
+  const auto nic = net::read_host_interface(io::find_root("").prefix + "/run/resource-agents", check.id)
+                       .value_or(value("nic").substr(0, value("nic").find(':')));
   const auto length = prefix ? std::optional(static_cast<std::uint8_t>(*prefix)) : std::nullopt;
   const auto place = value(model::via_parameter).empty() ? net::find_interface(*ip, nic, length)
                                                          : net::Host().find_routed_interface(*ip, nic, length);

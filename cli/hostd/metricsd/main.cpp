@@ -61,7 +61,7 @@ std::string standing_metrics(const model::RunStanding& standing) {
   out.add({}, standing.state == model::RunStanding::State::in_effect);
   out.gauge("file_differs", "A node whose file differs from that of this node.");
   for (const auto& node : standing.differing) out.add({{"node", node}}, 1);
-  out.gauge("host_missing", "A host that does not answer while the file of this node waits for it.");
+  out.gauge("host_missing", "A host of the file that is down, unreachable, or has another key.");
   for (const auto& node : standing.missing) out.add({{"node", node}}, 1);
   return text;
 }

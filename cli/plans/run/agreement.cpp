@@ -47,7 +47,7 @@ std::optional<Layout> without_leaving_votes(const Layout& target, const View& vi
   return between.nodes.size() > 2 && 2 * staying <= votes ? std::optional(between) : std::nullopt;
 }
 
-/// Returns `file` with the settings that are defaults for the other hosts. Changing them would restart addresses there.
+/// Returns `file` with the settings of one host as the CIB has them. Another `nic` there would restart an address.
 File with_host_settings_of(File file, const File& agreed) {
   file.metrics = agreed.metrics;
   for (auto& group : file.groups)
@@ -199,7 +199,11 @@ model::RunStanding Agreement::standing(const View& view) const {
   model::RunStanding result;
   for (const auto& [node, announcement] : view.announcements)
     if (node != view.node && !is_same(announcement)) result.differing.push_back(node);
-  if (is_in_effect(view)) return result;
+  if (is_in_effect(view)) {
+    for (const auto& [host, addresses] : own_->layout.nodes)
+      if (!is_member(view, host)) result.missing.push_back(host);
+    return result;
+  }
   for (const auto& [host, addresses] : own_->layout.nodes) {
     // With another key, only a beacon shows that a host has that key too.
     const bool is_ready = view.key == View::Key::other ? host == self_ || beacon_of(host) : has_file(host, view);
@@ -342,10 +346,11 @@ void Agreement::choose_change(const View& view, Decision& out) const {
     return announced != view.announcements.end() && announced->second.loaded.starts_with(own_->digest);
   };
   // Release 0.4.0 has no settings of one host, and needs its exact file in the CIB.
-  const bool is_unanimous = own_ && std::ranges::all_of(view.members, has_same_text);
-  const auto is_old_release = [](const auto& one) { return one.second.shared.empty(); };
-  const bool needs_text = is_unanimous && is_agreed(view) && view.agreed->digest != own_->digest &&
-                          std::ranges::any_of(view.announcements, is_old_release);
+  const bool has_old_release =
+      std::ranges::any_of(view.announcements, [](const auto& one) { return one.second.shared.empty(); });
+  const bool is_unanimous =
+      own_ && std::ranges::all_of(view.members, has_same_text) && (has_old_release || has_all_hosts(view));
+  const bool needs_text = is_unanimous && is_agreed(view) && view.agreed->digest != own_->digest;
   if (own_ && (needs_text || (!is_agreed(view) && may_apply(view)))) {
     out.action = Action::write_file;
     out.file = is_unanimous || !view.agreed ? own_->file : with_host_settings_of(own_->file, view.agreed->file);
@@ -357,7 +362,9 @@ void Agreement::choose_change(const View& view, Decision& out) const {
   const bool is_waiting = layout && !layout->without_vote.empty() && view.layout->nodes == view.agreed->layout.nodes;
   // A new node that cannot reach the holder must not outrank the holder's cluster.conf when they meet.
   const bool must_confirm = view.is_provisional && !view.is_any_taken;
-  if (layout && !is_waiting && (layout != view.layout || must_confirm)) {
+  // A node that proposed its own removal would get an error, and restore its cluster.conf.
+  const bool stays = layout && is_kept(view.node, *layout, view);
+  if (stays && !is_waiting && (layout != view.layout || must_confirm)) {
     out.action = Action::write_layout;
     out.layout = std::move(layout);
   } else if (!view.has_all_addresses) {

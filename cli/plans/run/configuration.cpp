@@ -230,33 +230,6 @@ void add_check_rule(edit::Draft& draft, const File& file, const std::string& id)
       write_preferences(draft, group, id);
 }
 
-void write_interfaces(edit::Draft& draft, const File& file, const std::string& node) {
-  std::map<std::string, std::string> wanted;  // by resource
-  for (const auto& group : file.groups)
-    for (const auto& address : group.addresses) wanted[id_of_address(address)] = group.nic;
-  for (auto primitive : draft.section("resources").children("primitive")) {
-    const auto nic = wanted.find(vip::id_of(primitive));
-    if (nic == wanted.end()) continue;
-    const auto id = fmt::format("{}-on-{}", nic->first, node_id(node).value);
-    std::string common;
-    for (const auto& set : primitive.children("instance_attributes"))
-      if (const auto pair = set.find_child_by_attribute("nvpair", "name", "nic"); pair && !set.child("rule"))
-        common = xml::attribute_or(pair, "value");
-    if (common == nic->second) {
-      vip::remove_by_id(primitive, id);
-      continue;
-    }
-    const auto set = vip::element(primitive, "instance_attributes", id);
-    xml::set_attribute(set, "score", "1");
-    const auto rule = vip::element(set, "rule", id + "-rule");
-    xml::set_attribute(rule, "score", "0");
-    vip::set_node_expression(vip::element(rule, "expression", id + "-node"), node);
-    const auto pair = vip::element(set, "nvpair", id + "-nic");
-    xml::set_attribute(pair, "name", "nic");
-    xml::set_attribute(pair, "value", nic->second);
-  }
-}
-
 Result<cib::Document> first_cib(const cib::Document& stored, const File& file, const vip::HostFactsReader& host,
                                 WallTime now) {
   edit::Draft base(stored);

@@ -34,9 +34,6 @@ std::vector<UserMessage> write_file(edit::Draft& draft, const File& file, const 
 /// Lets the checks of one of those addresses decide where it runs.
 void add_check_rule(edit::Draft& draft, const File& file, const std::string& id);
 
-/// Makes the addresses of the CIB use the interfaces of this file on one node.
-void write_interfaces(edit::Draft& draft, const File& file, const std::string& node);
-
 /// Returns the CIB with which a node starts from its file. It keeps what `stored` has in addition to an earlier file.
 Result<cib::Document> first_cib(const cib::Document& stored, const File& file, const edit::vip::HostFactsReader& host,
                                 WallTime now);

@@ -15,8 +15,8 @@ constexpr Duration round_interval = 200ms, quiet_interval = 5s, answer_time = 60
 constexpr Duration longest_leftover = 3s;
 /// Rule 3. The other host needs the difference to notice the conflict and to stop the address.
 constexpr Duration second_yield = longest_leftover + 1s;
-/// A rival is gone after this many probes without an answer. The host with the higher address waits twice as long, so
-/// that two hosts that have both yielded do not return together.
+/// A rival is gone after this many probes without an answer. After yielding, the host with the higher address waits
+/// twice as long, so that two hosts that have both yielded do not return together.
 constexpr unsigned silent_probes = 5;
 /// These limit the packets and the memory, whatever the number of addresses and the hosts that answer.
 constexpr std::size_t probes_per_round = 32, max_rivals = 8;
@@ -98,14 +98,16 @@ void Conflicts::judge(const Address& ip, Watch& watch, const Holdings& holdings,
   if (is_local || watch.is_on_member) watch.last_held = now;
   // Rule 4.
   std::erase_if(watch.rivals, [&](const auto& rival) {
-    const auto limit = precedes(holdings, host_of(rival.first, holdings)) ? silent_probes : 2 * silent_probes;
+    const bool waits_longer = watch.has_yielded && !precedes(holdings, host_of(rival.first, holdings));
+    const auto limit = waits_longer ? 2 * silent_probes : silent_probes;
     return watch.is_on_member || rival.second.unanswered > limit;
   });
   const bool was_taken = std::exchange(watch.is_taken, false);
   for (auto& [mac, rival] : watch.rivals) {
     const auto* host = host_of(mac, holdings);
-    // The cluster probes its members, and stops a second copy itself.
-    if (host != nullptr && host->is_member) continue;
+    // The cluster probes its members before a start, and would not know of a copy to which this node has yielded.
+    const bool is_member = host != nullptr && host->is_member, is_listed = host != nullptr && !is_member;
+    if (is_member && (!is_local || was_taken)) continue;
     const auto name = host != nullptr ? host->name : mac_text(mac);
     if (!is_local || was_taken) {
       // Rule 1. A node that starts beside its cluster usually joins it before the report is due.
@@ -117,12 +119,14 @@ void Conflicts::judge(const Address& ip, Watch& watch, const Holdings& holdings,
     }
     // Rules 2 and 3.
     const auto overlap = rival.last - std::max(rival.first, *watch.local_since);
-    if (overlap <= (host == nullptr || precedes(holdings, host) ? second_yield : longest_leftover)) continue;
-    watch.is_taken = watch.is_taken || host != nullptr;
-    if (std::exchange(rival.is_reported, true) && host == nullptr) continue;
+    if (overlap <= (!is_listed || precedes(holdings, host) ? second_yield : longest_leftover)) continue;
+    watch.is_taken = watch.is_taken || is_listed;
+    watch.has_yielded = watch.is_taken;
+    if (std::exchange(rival.is_reported, true) && !is_listed) continue;
     out.notes.push_back(
-        {Level::warning, (host != nullptr ? msg::run::address_yielded : msg::run::address_shared)(ip_text(ip), name)});
+        {Level::warning, (is_listed ? msg::run::address_yielded : msg::run::address_shared)(ip_text(ip), name)});
   }
+  watch.has_yielded = watch.has_yielded && watch.is_taken;
   if (watch.is_taken) out.taken.insert(ip);
   if (was_taken && !watch.is_taken && !watch.is_on_member)
     out.notes.push_back({Level::notice, msg::run::address_free(ip_text(ip))});

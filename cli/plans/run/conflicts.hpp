@@ -79,7 +79,7 @@ class Conflicts {
     std::map<Mac, Rival> rivals;
     std::optional<Instant> first_probe, local_since, last_held;
     Instant last_probe;
-    bool is_taken = false, is_on_member = false;
+    bool is_taken = false, has_yielded = false, is_on_member = false;
   };
   /// What a host has answered when it was asked for the addresses of the nodes.
   struct Identity {

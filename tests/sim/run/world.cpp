@@ -407,6 +407,7 @@ void World::change_layout(Host& host, const core::Layout& layout) {
   const auto members = host.process->partition;
   // The membership daemon refuses such a change.
   if (!has_quorum(next, members)) return;
+  if (name_in(next, host.index) != host.process->node) fail("a node proposes its own removal");
   auto staying = members;
   std::erase_if(staying, [&](std::size_t i) { return !next.nodes.contains(hosts[i].process->node); });
   if (!has_quorum(*host.disk.layout, staying)) fail("the nodes that are removed take the quorum with them");

@@ -116,8 +116,7 @@ TEST_CASE("guard: the address goes at the end of its lease if the resource manag
 TEST_CASE("guard: the kernel gets the lease back when the resource manager exits", "[agents]") {
   if (!can_make_hosts()) return;
   GuardedNode node;
-  node.guard.forget("vip");
-  node.guard.exit_if_idle(false);
+  node.guard.disconnect();
   ::usleep(700'000);
   CHECK((node.lifetime() == 1 || node.lifetime() == 2));
   CHECK(node.hosts.here("pgrep -xf 'IPaddr2 --lease-guard " + node.state.path() + "' || true").empty());
@@ -252,7 +251,8 @@ TEST_CASE("guard: the end of a lease does not remove the same address from anoth
   GuardedNode node;
   auto elsewhere = *find_address(vip);
   elsewhere.interface = static_cast<int>(::if_nametoindex("lo"));
-  REQUIRE(node.guard.renew({{"other", elsewhere.ip, elsewhere.interface, elsewhere.created, {}}}));
+  REQUIRE(node.guard.send(
+      lease::encode_guarded_leases({{"other", elsewhere.ip, elsewhere.interface, elsewhere.created, {}}})));
   node.run_for(300ms);
   CHECK(node.lifetime() > 0);
 }

@@ -15,7 +15,7 @@ set_tests_properties(system.run.imported_checks PROPERTIES SKIP_RETURN_CODE 77 T
 add_test(NAME system.run.diagnosis COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/diagnosis.py)
 set_tests_properties(system.run.diagnosis PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 400 LABELS system
   ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
-foreach(scenario many_nodes other_identities stored_state host_settings two_groups left_on_both earlier_release)
+foreach(scenario many_nodes removed_dc other_identities stored_state host_settings two_groups left_on_both earlier_release)
   add_test(NAME system.run.${scenario} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/file_changes.py ${scenario})
   set_tests_properties(system.run.${scenario} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 400 LABELS system
     ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support:${CMAKE_SOURCE_DIR}/tests/system/mixed")

@@ -84,6 +84,24 @@ def many_nodes() -> None:
         wait_for_cluster(lab, [first], "one edit removes two nodes that are lost")
 
 
+def removed_dc() -> None:
+    """The file removes the running DC, which then stays out."""
+    with hosts_of(2) as (lab, (first, second)):
+        first.write((1, 2), ADDRESS)
+        first.start()
+        lab.wait_owner("nodo1")
+        second.write((1, 2), ADDRESS)
+        second.start()
+        wait_for_first_quorum([first, second])
+        second.write((2,), ADDRESS)
+        second.send(signal.SIGHUP)
+        first.wait_for("has removed this node")
+        lab.wait_owner("nodo2")
+        second.stop()
+        time.sleep(6)  # one of two nodes would start its addresses alone by now
+        expect(not lab.owners(), "the removed node does not take the address")
+
+
 def other_identities() -> None:
     """The hosts get other names, addresses, links, a port and a key."""
     with hosts_of(2) as (lab, hosts), Ownership(lab) as address:
@@ -152,6 +170,14 @@ def host_settings() -> None:
             wait_until("the address returns", lambda: lab.owners() == ["nodo1"])
             expect("127.0.0.1:9700 " in second.shell("ss -lnt") and first.get("/health/node") == "ok\n", "each host has its own metrics address")
             second.stop()
+        first.stop()
+        second.shell("ip link set enp2s0 down; ip link set enp2s0 name enp3s0; ip link set enp3s0 up")
+        second.write((1, 2), {"address": ADDRESS, "prefer": "nodo1", "nic": "enp3s0"})
+        second.start()
+        wait_until("a lone node uses its new interface", lambda: f" {VIP}/" in second.shell("ip -o address show enp3s0"))
+        expect('relevo_run_host_missing{node="nodo1"} 1' in second.get("/metrics"), "the metric names the missing host")
+        second.stop()
+        first.start()
         second.write((1, 2), ADDRESS, SECOND)
         second.start()
         wait_until("the metric names the other node", lambda: 'relevo_run_file_differs{node="nodo2"} 1' in first.get("/metrics"))
@@ -182,7 +208,7 @@ def two_groups() -> None:
             if prefix == 64:
                 continue  # a duplicate just after an IPv6 takeover fails the resource
             stranger.shell(f"ip address add {vip}/{prefix} dev eth0")
-            second.wait_for("does not list that host")
+            second.wait_for("also answers for")
             expect(f" {vip}/" in second.shell("ip -o address"), "a host that is not listed does not displace the holder")
 
 
@@ -225,5 +251,5 @@ def earlier_release() -> None:
 
 
 if __name__ == "__main__":
-    SCENARIOS = (many_nodes, other_identities, stored_state, host_settings, two_groups, left_on_both, earlier_release)
+    SCENARIOS = (many_nodes, removed_dc, other_identities, stored_state, host_settings, two_groups, left_on_both, earlier_release)
     main({scenario.__name__: scenario for scenario in SCENARIOS}[sys.argv[1]])

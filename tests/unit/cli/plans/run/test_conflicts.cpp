@@ -62,10 +62,11 @@ TEST_CASE_METHOD(Watcher, "a holder announces its address when another host has 
   CHECK(announcements == 2);
 }
 
-TEST_CASE_METHOD(Watcher, "a holder leaves a copy on a member to the cluster") {
+TEST_CASE_METHOD(Watcher, "a holder only warns about a copy on a member") {
   answers.insert(ip("10.0.0.1"));
   holdings.hosts.front().is_member = true;
   CHECK_FALSE(time_to_change());
+  CHECK(notes.size() == 1);
 }
 
 TEST_CASE_METHOD(Watcher, "a node starts no address for which any host answers") {

@@ -66,7 +66,7 @@ TEST_CASE("the first CIB of 'relevo run' has the options of a check, and the mas
           .value();
   CHECK(parse(format(file), "").value() == file);
   CHECK(longest_check_timeout(file) == 15s);
-  const auto document = first_cib(file, FirstCib::with_addresses, in_subnet, {}).value();
+  const auto document = first_cib({}, file, in_subnet, {}).value();
   CHECK(edit::vip::checks_of(document, "address-10.0.0.9") == checks_of(file.groups.front()));
   CHECK(model::without_check_secrets("relevo-run-file", shared_text(file)).find("sesame") == std::string::npos);
 }
