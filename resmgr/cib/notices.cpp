@@ -1,10 +1,7 @@
 // Finds the notices among the transient attributes of all nodes, and formats their messages.
 #include "resmgr/cib/notices.hpp"
 
-#include <algorithm>
-
 #include "common/message/codes/cib.hpp"
-#include "common/message/codes/run.hpp"
 #include "common/message/codes/self_fencing.hpp"
 #include "common/message/codes/verify.hpp"
 #include "common/message/codes/via.hpp"
@@ -13,7 +10,6 @@
 #include "resmgr/cib/assignment_notices.hpp"
 #include "resmgr/cib/node_membership.hpp"
 #include "resmgr/cib/unit_notices.hpp"
-#include "resmgr/model/run_standing.hpp"
 
 namespace relevo::cib {
 
@@ -44,12 +40,6 @@ std::vector<UserMessage> notices(const Document& cib) {
       if (name == witness_notice) all.push_back(msg::witness_report::notice(node, value));
       if (name.starts_with(assignment_prefix) && value != assignment_confirmed)
         all.push_back(msg::via::not_confirmed(name.substr(assignment_prefix.size()), node));
-      if (name == model::taken_attribute) all.push_back(msg::run::addresses_taken(value, node));
-      // Each node whose file is in effect names the same other nodes.
-      if (name == model::run_standing_attribute)
-        if (auto warning = model::run_warning(node, model::decode_run_standing(value));
-            !warning.empty() && std::ranges::count(all, warning) == 0)
-          all.push_back(std::move(warning));
       if (name == unit_notice) add_unit_notices(node, value, all);
       if (name == discarded_configuration_notice)
         all.push_back(msg::cib::configuration_discarded(node, value, discarded_configuration_notice));

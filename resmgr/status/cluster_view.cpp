@@ -277,7 +277,7 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
   const auto checks = check_results::read_results(facts);
   for (const auto& group : check_results::failing_everywhere(checks)) cluster.warnings.push_back(group.warning());
   put_witness_hazard(cluster, document);
-  put_run_quorum_warning(cluster, document);
+  put_run_warnings(cluster, document);
   if (const auto rollback = manifest::pending_rollback(document))
     cluster.warnings.push_back(msg::rollback::pending(format_timestamp(rollback->deadline.seconds)));
   const auto holdings = temporary::read_holdings(document, snapshot.private_attributes, snapshot.fences);

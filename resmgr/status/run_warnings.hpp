@@ -5,7 +5,8 @@
 
 namespace relevo::status {
 
-/// Says how to continue if the partition has too few nodes for quorum.
-void put_run_quorum_warning(ClusterView& cluster, const cib::Document& document);
+/// Names the files that are not in effect, and the addresses that other hosts hold. Says how to continue if the
+/// partition has too few nodes for quorum.
+void put_run_warnings(ClusterView& cluster, const cib::Document& document);
 
 }  // namespace relevo::status

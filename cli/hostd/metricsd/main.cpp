@@ -56,12 +56,12 @@ model::RunStanding read_standing(const io::Root& root) {
 
 std::string standing_metrics(const model::RunStanding& standing) {
   std::string text;
-  metrics::Writer out(text, "relevo_run_");
-  out.gauge("file_in_effect", "Whether the file of this node is in effect.");
+  metrics::Writer out(text, "relevo_");
+  out.gauge("run_file_in_effect", "Whether the file of this node is in effect.");
   out.add({}, standing.state == model::RunStanding::State::in_effect);
-  out.gauge("file_differs", "A node whose file differs from that of this node.");
+  out.gauge("run_file_differs", "A node whose file differs from that of this node.");
   for (const auto& node : standing.differing) out.add({{"node", node}}, 1);
-  out.gauge("host_missing", "A host of the file that is down, unreachable, or has another key.");
+  out.gauge("run_host_missing", "A host of the file that is down, unreachable, or has another key.");
   for (const auto& node : standing.missing) out.add({{"node", node}}, 1);
   return text;
 }

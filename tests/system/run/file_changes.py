@@ -178,10 +178,11 @@ def host_settings() -> None:
         expect('relevo_run_host_missing{node="nodo1"} 1' in second.get("/metrics"), "the metric names the missing host")
         second.stop()
         first.start()
+        lab.wait_owner("nodo1")
         second.write((1, 2), ADDRESS, SECOND)
         second.start()
         wait_until("the metric names the other node", lambda: 'relevo_run_file_differs{node="nodo2"} 1' in first.get("/metrics"))
-        expect(first.get("/health/node").startswith("ok\nthe file of nodo2 differs"), "the health endpoint names the node")
+        wait_until("the health endpoint names the node", lambda: first.get("/health/node").startswith("ok\nthe file of nodo2 differs"))
         wait_until("the status names the node", lambda: "the file of nodo2 is not in effect" in first.shell("relevo status"))
         expect("relevo_run_file_in_effect 0" in second.get("/metrics"), "the metric shows that the file is not in effect")
 
