@@ -59,6 +59,8 @@ def follows_the_shell(lab, browser):
 
 def changes_from_the_page(lab, browser):
     holder = lab.wait_one_owner()
+    # Without a delay, the move can end between two updates of the page.
+    lab.sh(holder, "pcs", "resource", "update", "VIP", "op", "start", "timeout=20s", "start-delay=2s")
     successor, before = other(lab, holder), changes(lab)
     go(browser, "nodes")
     browser.wait_text("online", f"[data-node='{successor}.example.com']")
@@ -81,6 +83,7 @@ def changes_from_the_page(lab, browser):
     browser.wait("the same sheet to say that it is done", "document.querySelector('dialog .outcome .good')", 30)
     expect(changes(lab) == before + 1, "5: confirmed: the address moves, the sheet says when it is done, and the configuration has changed once")
     browser.click("dialog footer .main")
+    lab.sh(holder, "pcs", "resource", "update", "VIP", "op", "start", "timeout=20s")
     lab.sh(holder, "pcs", "node", "unstandby", f"{holder}.example.com")
 
 
