@@ -1,6 +1,8 @@
 // See settings.hpp.
 #include "agents/address/settings.hpp"
 
+#include <net/if.h>
+
 #include "agents/address/delegate.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/agent.hpp"
@@ -89,9 +91,9 @@ namespace {
 std::optional<Answer> read_interface(const Call& call, Settings& s) {
   s.nic = call.parameter_or("nic", "");
   if (const auto own = net::read_host_interface(s.state_folder, s.resource)) {
-    // The interface may have been changed since the start.
+    // Since the start, the file may have named another interface, or the interface may have been renamed.
     const auto started = call.action() == "stop" ? net::read_lease(s.state_folder, s.resource) : std::nullopt;
-    s.nic = started && !own->empty() ? started->interface_name : *own;
+    s.nic = started && ::if_nametoindex(started->interface_name.c_str()) != 0 ? started->interface_name : *own;
   }
   s.label = call.parameter_or("iflabel", "");
   if (const auto colon = s.nic.find(':'); colon != std::string::npos) {

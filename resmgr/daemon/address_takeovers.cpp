@@ -62,6 +62,7 @@ bool AddressTakeovers::on_operation(const executor::Operation& operation, const 
     probed_.erase(resource);
   }
   if (!is_address_start(operation) || !needs_duplicate_detection(operation)) return false;
+  if (!detects_duplicates_) return true;
   const auto holder = holders_.take(cib, resource, node_, loop_.now(), loop_.wall());
   if (holder == takeover::PreviousHolder::none) return false;
   untested_starts_[resource] = holder;

@@ -33,6 +33,8 @@ class AddressTakeovers {
   [[nodiscard]] bool on_operation(const executor::Operation& operation, const cib::Document& cib);
   /// Call it with each result of the executor.
   void on_result(const executor::OperationResult& result);
+  /// Starts every address without duplicate detection, because another process watches for duplicates.
+  void skip_duplicate_detection() { detects_duplicates_ = false; }
 
  private:
   /// What remains to be done for one address.
@@ -52,6 +54,7 @@ class AddressTakeovers {
   AddressAnnouncer& announcer_;
   FailResource fail_resource_;
   bool may_renew_ = false;
+  bool detects_duplicates_ = true;
   takeover::PreviousHolders holders_;
   // All maps are by resource.
   std::map<std::string, takeover::PreviousHolder> untested_starts_;

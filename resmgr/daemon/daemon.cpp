@@ -351,6 +351,7 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   takeovers_ = std::make_unique<AddressTakeovers>(
       loop_, node_name, runner_->state_folder(), options.lease, *claims_,
       [this](const std::string& resource, const UserMessage& reason) { runner_->observe(resource, model::ocf_error, reason); });
+  if (is_foreground_mode()) takeovers_->skip_duplicate_detection();
   route_watch_ = std::make_unique<RouteWatch>(loop_, native_ipaddr2(), runner_->state_folder());
   make_lease_keeper();
 }

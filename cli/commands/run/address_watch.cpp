@@ -12,6 +12,8 @@
 #include "common/message/codes/run.hpp"
 #include "common/net/announce.hpp"
 #include "common/net/host.hpp"
+#include "common/net/host_interface.hpp"
+#include "common/net/lease.hpp"
 
 namespace relevo::cli::run {
 namespace {
@@ -27,7 +29,9 @@ bool discard_input(const io::Fd& socket) {
 
 }  // namespace
 
-AddressWatch::AddressWatch() : address_changes_(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE)) {
+AddressWatch::AddressWatch(std::string agent_directory)
+    : agent_directory_(std::move(agent_directory)),
+      address_changes_(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE)) {
   const sockaddr_nl groups{AF_NETLINK, 0, 0, RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR};
   // Without this socket, a takeover is noticed at the next update().
   if (::bind(address_changes_.get(), reinterpret_cast<const sockaddr*>(&groups), sizeof groups) != 0)
@@ -38,11 +42,12 @@ void AddressWatch::update(const run_file::VersionPtr& own, const run_file::View&
                           const std::set<std::string>& on_members) {
   if (std::array versions{own, view.agreed}; std::exchange(versions_, versions) != versions) {
     addresses_.clear();
-    // The interface of the node's own file comes first.
     for (const auto& version : versions)
       for (const auto& group : version ? version->file.groups : std::vector<run_file::AddressGroup>())
         for (const auto& address : group.addresses)
           addresses_.try_emplace(run_file::ip_of(address), VirtualIp{run_file::id_of_address(address), group.nic});
+    for (auto& [ip, address] : addresses_)
+      address.nic = net::read_host_interface(agent_directory_, address.id).value_or(address.nic);
     links_due_ = {};
   }
   holdings_ = {};
@@ -106,8 +111,18 @@ void AddressWatch::read_local_addresses() {
   net::Host host;
   if (!host.addresses()) return;
   holdings_.local.clear();
-  for (const auto& [ip, address] : addresses_)
-    if (address.link && host.find_address(ip, address.link->index) != nullptr) holdings_.local.insert(ip);
+  for (auto& [ip, address] : addresses_) {
+    if (!host.addresses()->contains(ip)) continue;
+    if (!address.link || host.find_address(ip, address.link->index) == nullptr) {
+      // The file has named another interface since the start, or the address belongs to another program.
+      const auto record = net::read_lease(agent_directory_, address.id);
+      const auto* leased = record ? net::find_leased(host, *record) : nullptr;
+      const auto* link = leased != nullptr ? host.find_link(leased->interface) : nullptr;
+      if (link == nullptr) continue;
+      address.link = *link;
+    }
+    holdings_.local.insert(ip);
+  }
   for (auto& listed : holdings_.hosts)
     listed.is_self =
         std::ranges::any_of(listed.addresses, [&](const auto& ip) { return host.addresses()->contains(ip); });

@@ -18,7 +18,8 @@ namespace relevo::cli::run {
 /// Probes the virtual IPs, and knows which of them a host outside the partition holds.
 class AddressWatch {
  public:
-  AddressWatch();
+  /// `agent_directory` has the lease records and the interfaces of this host.
+  explicit AddressWatch(std::string agent_directory);
 
   /// Takes a new state of the cluster. `own` is null if the node has no valid file. `on_members` has the IDs of the
   /// resources that run on other members.
@@ -43,6 +44,7 @@ class AddressWatch {
   void read_local_addresses();
   [[nodiscard]] bool read_answers(Instant now);
 
+  std::string agent_directory_;
   run_file::Conflicts conflicts_;
   run_file::Holdings holdings_;
   std::array<run_file::VersionPtr, 2> versions_;  ///< from which `addresses_` is derived

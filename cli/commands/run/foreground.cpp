@@ -51,7 +51,8 @@ class Foreground {
         path_(std::move(path)),
         agreement_(io::read_file(record_path()).value_or("")),
         children_(root_),
-        cluster_(root_) {}
+        cluster_(root_),
+        addresses_(agent_directory(root_)) {}
 
   void load(Input input, run_file::Agreement::Source source);
   int run();

@@ -14,6 +14,7 @@
 #include <cerrno>
 #include <cstdlib>
 #include <filesystem>
+#include <map>
 #include <set>
 
 #include "cli/admin/cluster/vip_cluster.hpp"
@@ -28,6 +29,7 @@
 #include "common/message/codes/run.hpp"
 #include "common/net/addresses.hpp"
 #include "common/net/host_interface.hpp"
+#include "common/xml/tree.hpp"
 #include "membership/seal/authkey.hpp"
 #include "membership/seal/keyring.hpp"
 #include "resmgr/events/log/event_log.hpp"
@@ -204,21 +206,32 @@ Status prepare_node(const io::Root& root, const std::optional<Input>& input) {
   if (supervisor::any_daemon(supervisor::what_runs(root))) return {};
   auto done = remove_stale_addresses(root, input).and_then([&] { return create_run_directory(root); });
   if (done) done = io::make_directories(root.run_dir(), 0755);
-  if (!done || !input) return done;
+  if (!done) return done;
+  if (!input) return write_host_interfaces(root, {});
   const bool keeps_key = compare_key(root, input->key) != run_file::View::Key::other && has_usable_key(root);
   return keeps_key ? Status() : write_key(root, input->key);
 }
 
+std::string agent_directory(const io::Root& root) { return root.prefix + "/run/resource-agents"; }
+
 Status write_host_interfaces(const io::Root& root, const run_file::File& file) {
-  // An address that the file omits keeps its interface, because the cluster may still run it.
-  const auto directory = root.prefix + "/run/resource-agents";
-  auto done = io::make_directories(directory, 0755);
+  // The cluster can still run an address that the file omits, or that a file with an error has.
+  const auto path = root.prefix + "/interfaces", before = io::read_file(path).value_or("");
+  const auto document = stored_cib(root);
+  std::map<std::string, std::string> interfaces;  // by resource
+  for (const auto& line : split(before, '\n'))
+    if (const auto parts = words(line);
+        !parts.empty() && xml::find(document.section("resources"), "primitive", parts[0]))
+      interfaces[parts[0]] = parts.size() > 1 ? parts[1] : "";
   for (const auto& group : file.groups)
-    for (const auto& address : group.addresses)
-      if (done)
-        done = io::write_file_durably(net::host_interface_path(directory, run_file::id_of_address(address)), group.nic,
-                                      0644);
-  return done;
+    for (const auto& address : group.addresses) interfaces[run_file::id_of_address(address)] = group.nic;
+  auto done = io::make_directories(agent_directory(root), 0755);
+  std::string text;
+  for (const auto& [id, nic] : interfaces) {
+    text += fmt::format("{} {}\n", id, nic);
+    if (done) done = io::write_file_durably(net::host_interface_path(agent_directory(root), id), nic, 0644);
+  }
+  return done && text != before ? io::write_file_durably(path, text, 0644) : done;
 }
 
 void remove_run_directory(const io::Root& root) {

@@ -36,7 +36,9 @@ Result<io::Fd> lock_state_directory(const io::Root& root);
 Status reset_state(const io::Root& root, const Input& input, bool keeps_cib);
 /// Removes the addresses that a killed process has left, and creates the run directory and the key.
 Status prepare_node(const io::Root& root, const std::optional<Input>& input);
-/// Tells IPaddr2 the interface of each address on this host.
+/// Returns the directory in which IPaddr2 keeps its state.
+[[nodiscard]] std::string agent_directory(const io::Root& root);
+/// Tells IPaddr2 the interface of each address on this host, and stores them for a start with a bad file.
 Status write_host_interfaces(const io::Root& root, const run_file::File& file);
 /// Deletes the directory of the sockets and leases. The daemons must have stopped.
 void remove_run_directory(const io::Root& root);

@@ -107,7 +107,8 @@ void Conflicts::judge(const Address& ip, Watch& watch, const Holdings& holdings,
     const auto* host = host_of(mac, holdings);
     // The cluster probes its members before a start, and would not know of a copy to which this node has yielded.
     const bool is_member = host != nullptr && host->is_member, is_listed = host != nullptr && !is_member;
-    if (is_member && (!is_local || was_taken)) continue;
+    if (is_member) rival.member_until = now;
+    if (is_member && (!is_local || was_taken || holdings.on_members.contains(ip))) continue;
     const auto name = host != nullptr ? host->name : mac_text(mac);
     if (!is_local || was_taken) {
       // Rule 1. A node that starts beside its cluster usually joins it before the report is due.
@@ -118,7 +119,8 @@ void Conflicts::judge(const Address& ip, Watch& watch, const Holdings& holdings,
       continue;
     }
     // Rules 2 and 3.
-    const auto overlap = rival.last - std::max(rival.first, *watch.local_since);
+    const auto overlap =
+        rival.last - std::max({rival.first, *watch.local_since, is_listed ? rival.member_until : Instant()});
     if (overlap <= (!is_listed || precedes(holdings, host) ? second_yield : longest_leftover)) continue;
     watch.is_taken = watch.is_taken || is_listed;
     watch.has_yielded = watch.is_taken;

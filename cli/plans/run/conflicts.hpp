@@ -74,6 +74,7 @@ class Conflicts {
     /// Probes are counted instead of time, so that a pause of this process does not look like silence.
     unsigned unanswered = 0;
     bool is_reported = false;
+    Instant member_until{};
   };
   struct Watch {
     std::map<Mac, Rival> rivals;

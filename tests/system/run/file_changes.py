@@ -177,6 +177,10 @@ def host_settings() -> None:
         wait_until("a lone node uses its new interface", lambda: f" {VIP}/" in second.shell("ip -o address show enp3s0"))
         expect('relevo_run_host_missing{node="nodo1"} 1' in second.get("/metrics"), "the metric names the missing host")
         second.stop()
+        second.shell(f"echo '[' > {FILE}")
+        second.start()
+        wait_until("a node with a bad file keeps its interface", lambda: f" {VIP}/" in second.shell("ip -o address show enp3s0"))
+        second.stop()
         first.start()
         lab.wait_owner("nodo1")
         second.write((1, 2), ADDRESS, SECOND)
@@ -206,10 +210,9 @@ def two_groups() -> None:
             wait_until("a client follows", lambda: lab.mac("nodo1") in stranger.shell(f"ip neighbor show {vip}"))
             lab.lab("power-off", "nodo1")
             wait_until("the address returns when the answers stop", lambda: f" {vip}/" in second.shell("ip -o address"))
-            if prefix == 64:
-                continue  # a duplicate just after an IPv6 takeover fails the resource
-            stranger.shell(f"ip address add {vip}/{prefix} dev eth0")
+            stranger.shell(f"ip address add {vip}/{prefix} dev eth0 {'nodad' * (prefix == 64)}")
             second.wait_for("also answers for")
+            time.sleep(7)  # an ordinary cluster would fail an IPv6 address by now
             expect(f" {vip}/" in second.shell("ip -o address"), "a host that is not listed does not displace the holder")
 
 

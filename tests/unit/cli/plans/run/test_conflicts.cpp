@@ -69,6 +69,15 @@ TEST_CASE_METHOD(Watcher, "a holder only warns about a copy on a member") {
   CHECK(notes.size() == 1);
 }
 
+TEST_CASE_METHOD(Watcher, "a holder does not yield to the earlier answers of a member that has left") {
+  answers.insert(ip("10.0.0.1"));
+  holdings.hosts.front().is_member = true;
+  REQUIRE_FALSE(time_to_change());
+  answers.clear();
+  holdings.hosts.front().is_member = false;
+  CHECK_FALSE(time_to_change());
+}
+
 TEST_CASE_METHOD(Watcher, "a node starts no address for which any host answers") {
   holdings.local.clear();
   CHECK(time_to_change().value() < 60ms);
