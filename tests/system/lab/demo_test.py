@@ -20,13 +20,18 @@ def traces(pid, kind="demo"):
     return found
 
 
+def expect_no_traces(pid: int, kind: str = "demo") -> None:
+    """Allows a short wait, because another lab command that looks for abandoned labs briefly creates the lock file."""
+    wait_until(f"nothing is left {traces(pid, kind)}", lambda: not traces(pid, kind), 5)
+
+
 def whole():
     demo = subprocess.Popen([RELEVO, "demo"], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
     out, err = demo.communicate(timeout=60)
     expect(demo.returncode == 0, f"the demonstration ends well\n{out}{err}")
     for what in ("power-off", "power-on", "standby", "unstandby"):
         expect(re.search(rf"^Downtime after {what}: \d+ ms$", out, re.M), f"the demo reports the downtime after {what}")
-    wait_until(f"nothing is left {traces(demo.pid)}", lambda: not traces(demo.pid), 5)
+    expect_no_traces(demo.pid)
 
 
 def as_nobody():
@@ -47,7 +52,7 @@ def interrupted():
         demo.send_signal(signal_number)
         _, err = demo.communicate(timeout=20)
         expect(demo.returncode == 1 and "interrupted" in err, f"signal {signal_number} after {delay} s ends it with an error")
-        expect(not traces(demo.pid), "and nothing is left")
+        expect_no_traces(demo.pid)
 
 
 def interrupted_lab():
@@ -60,7 +65,8 @@ def interrupted_lab():
         if up.returncode == 0 and delay > 0.1:  # a quick machine had the whole lab by then
             subprocess.run([RELEVO, "lab", "down", "--name", f"up-{os.getpid()}"], check=True, capture_output=True)
             continue
-        expect(up.returncode == 1 and "interrupted" in err and not traces(os.getpid(), "up"), f"Ctrl-C after {delay} s of 'lab up' leaves no half lab\n{err}")
+        expect(up.returncode == 1 and "interrupted" in err, f"Ctrl-C after {delay} s ends 'lab up' with an error\n{err}")
+        expect_no_traces(os.getpid(), "up")
 
 
 def killed():
