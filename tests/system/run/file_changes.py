@@ -159,7 +159,8 @@ def host_settings() -> None:
         first.write((1, 2), {"address": ADDRESS, "nic": "eth0", "prefer": "nodo1"})
         first.start()
         lab.wait_owner("nodo1")
-        for nic in ({"nic": "enp2s0"}, {}):
+        choices: list[dict[str, str]] = [{"nic": "enp2s0"}, {}]
+        for nic in choices:
             second.write((1, 2), {"address": ADDRESS, "prefer": "nodo1", **nic}, metrics="127.0.0.1:9700")
             second.start()
             second.wait_for(IN_EFFECT)
