@@ -468,7 +468,8 @@ def keepalived() -> None:
             host.start()
         lab.wait_owner("nodo2")
         hosts[0].wait_for("in sync with 2 of 2")
-        expect(hosts[1].stop() == 0 and lab.owners() == ["nodo1"], "the imported file holds the address by priority")
+        expect(hosts[1].stop() == 0, "the node with the higher priority stops")
+        lab.wait_owner("nodo1")
 
 
 if __name__ == "__main__":
