@@ -75,7 +75,7 @@ class Node {
   }
 };
 
-/// Holds Node::lock() for as long as it lives.
+/// Acquires the node's lock on construction, and releases it on destruction.
 class Lock {
  public:
   explicit Lock(Node& node) : node_(node), is_held_(node.lock()) {}

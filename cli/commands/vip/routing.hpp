@@ -29,7 +29,7 @@ Status check_routing(Routing& routing, session::Session* session, bool force);
 Status configure_routing(const Routing& routing, session::Session& session, bool is_preview,
                          edit::NewResource& resource);
 
-/// Warns if the provider routes the address to another server than `node`, which is this host.
+/// Warns if the provider routes the address to a different server. `node` is the name of the local node.
 void warn_about_other_owner(const Routing& routing, const std::string& node);
 
 }  // namespace relevo::cli::vip

@@ -17,7 +17,7 @@ namespace relevo::cli::doctor {
 Result<bool> check_via(const io::Root& root, const std::string& node,
                        const std::map<std::string, std::string>& parameters, Duration timeout = 30s);
 
-/// Returns whether the `owner` of the hook names another server than this one. An error gives false.
+/// Returns whether the hook's `owner` action reports a different server. Returns false if the action fails.
 [[nodiscard]] bool has_other_owner(const io::Root& root, const std::string& node,
                                    const std::map<std::string, std::string>& parameters);
 

@@ -19,7 +19,7 @@ auto timing_of(const Check& check) {
 
 bool is_root_account(const std::string& account) { return account.substr(0, account.find(':')) == "root"; }
 
-/// Nobody copies a program such as /usr/bin/systemctl with the configuration.
+/// Returns whether a package probably installs the program, such as /usr/bin/systemctl. Users need not copy it.
 bool is_packaged_program(const std::string& path) {
   return system_program(path) != path && !path.starts_with("/usr/local/") && path.find('.') == std::string::npos;
 }

@@ -1,11 +1,12 @@
-// Decides which virtual IPs this node leaves to a host outside its partition. The rules are:
+// Decides which virtual IPs this node must not run because a host outside its partition holds them. The rules are:
 //
-// 1. No node starts an address for which such a host answers. The first seconds after the partition has held it are
-//    an exception, because the address of a killed holder stays until its lease ends.
-// 2. A holder yields only to a host that its file lists, and that has answered for longer than a lease.
-// 3. The host with the higher address yields first. The other one yields only if the answers go on, because it cannot
-//    know whether the first one lists it.
-// 4. The address is free again when the answers stop, or when another member holds it. A holder then announces it.
+// 1. A node does not start an address while such a host answers probes for it. This rule is suspended for a few seconds
+//    after the partition has held the address, because a killed holder keeps its address until the lease expires.
+// 2. A holder releases the address only if its file lists that host, and the host has answered for longer than a lease.
+// 3. The holder with the higher node address releases it first. The other holder releases it only if the conflict
+//    continues, which happens when it is missing from the first holder's file.
+// 4. The conflict ends when the answers stop, or when another member holds the address. A remaining holder then
+//    announces the address.
 #pragma once
 
 #include <array>

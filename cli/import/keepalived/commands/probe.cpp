@@ -103,9 +103,9 @@ std::optional<Probe> curl_probe(const Words& arguments) {
   const auto format = call.value("-w --write-out").value_or("");
   if (file == "/dev/null" && is_any_of(format, "%{http_code} %{http_code}\\n %{response_code}"))
     probe->output = Output::status;
-  // A server can answer HEAD with another status than GET.
+  // A server can return different status codes for HEAD and GET.
   const bool depends_on_method = call.has("-I --head") && (tests_status || probe->output == Output::status);
-  // The limit of --connect-timeout ends with the connection, which a live host accepts or refuses at once.
+  // --connect-timeout limits only the connection attempt, which a running host accepts or refuses immediately.
   probe->is_exact = probe->is_exact && is_any_of(file, "- /dev/null") && !depends_on_method &&
                     call.value("-X --request").value_or("GET") == "GET" &&
                     call.has_only(

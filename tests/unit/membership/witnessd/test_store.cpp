@@ -82,7 +82,7 @@ TEST_CASE("A key of another profile, a temporary key and a token without an expi
   CHECK(read_credentials(config::CredentialFormat::sas_token, "si=policy&sig=a").value().warnings.size() == 1);
 }
 
-TEST_CASE("A SAS token expires with its user delegation key, and its first field is no variable") {
+TEST_CASE("A SAS token expires with its user delegation key, and its first field is not read as a variable") {
   CHECK(parse_sas_token("ske=1970-01-02&se=1970-01-03&sig=a").value().expires == WallTime{86'400});
   CHECK(parse_sas_token("ske=1970-01-03&se=1970-01-02&sig=a").value().expires == WallTime{86'400});
   for (const auto* query : {"sig=abc=&sv=1", "rscd=attachment;filename=a&sig=b", "sv=1&sig=abc="})
