@@ -42,6 +42,20 @@ def names_and_patterns(patterns: dict[str, str]) -> tuple[dict[str, list[str]], 
     return areas, [patterns[f"{area}.{name}"] for area, names in areas.items() for name in names]
 
 
+def read_words(language: str) -> dict[str, str]:
+    """Merges the files of a language in the same order as words.ts."""
+    paths = (Path(__file__).parent / "words" / name for name in (f"{language}.json", f"dialogs.{language}.json"))
+    return {key: text for path in paths for key, text in json.loads(path.read_text(encoding="utf-8")).items()}
+
+
+def spanish_words() -> list[str]:
+    """Returns the Spanish texts in the order of the English keys, so that the script contains each key only once."""
+    english, spanish = read_words("en"), read_words("es")
+    if missing := sorted(english.keys() - spanish.keys()):
+        sys.exit(f"the web UI has no Spanish text for {', '.join(missing)}. Add each key to words/es.json or words/dialogs.es.json")
+    return [spanish[key] for key in english]
+
+
 def smallest_gzip(data: bytes) -> bytes:
     """Tries each memory level, because the level also sets the block size, and the best size depends on the content."""
     compressors = (zlib.compressobj(9, zlib.DEFLATED, 16 + zlib.MAX_WBITS, level) for level in range(5, 10))
@@ -54,12 +68,13 @@ def main():
     with open(os.path.join(folder, "sentences.es.json"), "w", encoding="utf-8") as file:
         file.write(compact_json(names_and_patterns(patterns["es"])))
     # words.ts and service_form.ts declare these constants. The directive must be the first statement of the script.
-    english = f'"use strict";const ENGLISH_PATTERNS={compact_json(patterns["en"])},SERVICE_OPTIONS={compact_json(form_inputs())};\n'.encode()
+    constants = {"ENGLISH_PATTERNS": patterns["en"], "SERVICE_OPTIONS": form_inputs(), "SPANISH_WORDS": spanish_words()}
+    prelude = '"use strict";const ' + ",".join(f"{name}={compact_json(value)}" for name, value in constants.items()) + ";\n"
     arrays, entries, total = [], [], 0
     for number, (path, name, kind) in enumerate(FILES):
         data = open(os.path.join(folder, name), "rb").read()
         if name == "app.js":  # the library's licence asks for it
-            data = b"/*! Contains Preact.\n" + open(licence, "rb").read() + b"*/\n" + english + data
+            data = b"/*! Contains Preact.\n" + open(licence, "rb").read() + b"*/\n" + prelude.encode() + data
         packed = smallest_gzip(data)
         total += len(packed)
         arrays += [array(f"plain_{number}", data), array(f"gzip_{number}", packed)]

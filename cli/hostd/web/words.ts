@@ -1,13 +1,15 @@
 // The page's words in the language that was chosen. Both languages have the same keys.
 import type { ComponentChildren } from "preact";
 import englishDialogs from "./words/dialogs.en.json";
-import spanishDialogs from "./words/dialogs.es.json";
 import englishViews from "./words/en.json";
-import spanishViews from "./words/es.json";
 import type { Said } from "./model";
 import { redraw } from "./redraw";
 
-const en = { ...englishViews, ...englishDialogs }, es = { ...spanishViews, ...spanishDialogs };
+/** The texts of es.json and dialogs.es.json, in the order of the English keys. pack.py defines this constant. */
+declare const SPANISH_WORDS: string[];
+
+const en = { ...englishViews, ...englishDialogs };
+const es = Object.fromEntries(Object.keys(en).map((key, index) => [key, SPANISH_WORDS[index]])) as typeof en;
 
 export type Word = keyof typeof en;
 export type Language = "en" | "es";
