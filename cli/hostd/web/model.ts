@@ -263,6 +263,15 @@ export interface Plan {
   messages?: string[];
 }
 
+/** A node's revision of the declared files of a service. `revision`, `id` and `time` are null if there is none. */
+export interface FileRevision {
+  node: string;
+  revision: number | null;
+  id: string | null;
+  time: number | null;
+  state: "current" | "old" | "edited" | "conflict" | "rejected" | "none" | "unknown";
+}
+
 /** An element of `relevo service list --json`. */
 export interface Service {
   name: string;
@@ -278,6 +287,9 @@ export interface Service {
   /** The patterns of the paths that are meant to be local, and the other paths with data that does not move. */
   local_files?: string[];
   local_data?: string[];
+  /** The paths of `--files`, and each node's revision of them. A host of an earlier release sends neither. */
+  files?: string[];
+  file_revisions?: FileRevision[];
   file_system: { device: string; directory: string; fstype: string } | null;
   gateway: string | null;
   start_timeout: string | null;

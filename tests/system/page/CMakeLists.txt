@@ -13,5 +13,6 @@ add_test(NAME system.page_guards COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/gua
 add_test(NAME system.page_stop_preview COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/stop_preview.py)
 add_test(NAME system.page_clones COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/clones.py)
 add_test(NAME system.page_services COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/services.py)
-set_tests_properties(system.page system.page_clones system.page_services system.page_stop_preview system.page_views system.page_settings system.page_lost system.page_spanish system.page_updates system.page_foretold system.page_guards PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS system
+add_test(NAME system.page_service_files COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/service_files.py)
+set_tests_properties(system.page system.page_clones system.page_services system.page_service_files system.page_stop_preview system.page_views system.page_settings system.page_lost system.page_spanish system.page_updates system.page_foretold system.page_guards PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS system
   ENVIRONMENT "RELEVO_BIN=${CMAKE_BINARY_DIR}/bin;PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")

@@ -10,6 +10,7 @@ from reading import SUBMIT, go
 SERVICE_ADDRESS = "172.31.0.120"
 SECOND_ADDRESS = "172.31.0.121"
 PANEL = "[aria-labelledby=services]"
+FILE_PANEL = "[aria-labelledby=files]"
 DESKTOP, PHONE = (1280, 900), (360, 740)
 BROKEN_FILE = "/etc/nginx/conf.d/broken.conf"
 LIMIT = 120
@@ -145,6 +146,15 @@ def check_logs(browser: Chromium) -> None:
     go(browser, "resources")
 
 
+def check_declared_files(lab: Lab, browser: Chromium) -> None:
+    [owner] = lab.owners(SERVICE_ADDRESS)
+    shell(lab, "relevo service update nginx --files /etc/nginx", owner)
+    for part in ("/etc/nginx", "nodo1: ", "nodo2: "):
+        browser.wait_text(part, FILE_PANEL, LIMIT)
+    shell(lab, "relevo service update nginx --files none", owner)
+    browser.wait("the list of files to disappear", f"!document.querySelector('{FILE_PANEL}')", LIMIT)
+
+
 def check_removal(lab: Lab, browser: Chromium) -> None:
     browser.click_text("Remove...", PANEL)
     browser.wait_text("relevo service remove nginx", "dialog .same")
@@ -178,6 +188,7 @@ def test() -> None:
         check_edit(lab, browser)
         check_actions(lab, browser)
         check_logs(browser)
+        check_declared_files(lab, browser)
         check_removal(lab, browser)
         check_everywhere_in_spanish(lab, browser)
         expect(browser.problems == [], f"the page reports no error {browser.problems or ''}")

@@ -15,6 +15,7 @@ import { actionColumn, Table } from "../parts/table";
 import { Told } from "../parts/told";
 import { app, change, may } from "../store";
 import { meaning, say, type Word } from "../words";
+import { FilePanel } from "./service_files";
 import { moveTargets, openEditForm, openMoveForm } from "./service_form";
 
 /** The server ends each wait according to the timeouts of the units, which can be hours. */
@@ -66,16 +67,19 @@ export function ServicePanel() {
   // After a failover during an upgrade, the answer can come from a release that does not list the units.
   if (!services?.[0]?.units) return null;
   return (
-    <Panel id="services" title="service.title">
-      <Table name="services" rows={services} keyOf={(one) => one.name} columns={[
-        ["service.name", (one) => <Fragment><Name of={one.name} />{details(one.units.flatMap(({ name, members }) => (members.length ? members : name)))}</Fragment>],
-        ["column.state", stateCell, "state"],
-        ["service.vips", (one) => <Fragment>{one.addresses.map((address) => <div><Name of={address} /></div>)}{one.everywhere && one.node && <small><NodeName of={one.node} /></small>}</Fragment>],
-        ["service.runs_on", (one) => one.unit_nodes.length > 0 && <NodeList of={one.unit_nodes} />],
-        ["service.checks", (one) => details(one.checks), "wide"],
-        may("operating") && actionColumn(buttons),
-      ]} />
-    </Panel>
+    <Fragment>
+      <Panel id="services" title="service.title">
+        <Table name="services" rows={services} keyOf={(one) => one.name} columns={[
+          ["service.name", (one) => <Fragment><Name of={one.name} />{details(one.units.flatMap(({ name, members }) => (members.length ? members : name)))}</Fragment>],
+          ["column.state", stateCell, "state"],
+          ["service.vips", (one) => <Fragment>{one.addresses.map((address) => <div><Name of={address} /></div>)}{one.everywhere && one.node && <small><NodeName of={one.node} /></small>}</Fragment>],
+          ["service.runs_on", (one) => one.unit_nodes.length > 0 && <NodeList of={one.unit_nodes} />],
+          ["service.checks", (one) => details(one.checks), "wide"],
+          may("operating") && actionColumn(buttons),
+        ]} />
+      </Panel>
+      <FilePanel services={services} />
+    </Fragment>
   );
 }
 
