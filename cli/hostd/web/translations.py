@@ -44,6 +44,7 @@ SELECTION = {
                   surplus_instance no_quorum stopped_after_failure no_eligible_node no_capacity *_stopped undecided""",
     "failing_check": "everywhere pass",
     "fencing": "*",
+    "file_revisions": "*",
     "forecast": "* !event_*",
     "general": "*",
     "health_check": "* !vip_*",
