@@ -171,7 +171,8 @@ install: programs
 	  if [ /etc/systemd/system/relevo-hostd.service -ef $(PREFIX)/lib/systemd/system/relevo-hostd.service ]; then \
 	    systemctl link $(PREFIX)/lib/systemd/system/relevo-hostd-helper.service; fi; \
 	  if [ /etc/systemd/system/relevo-resmgrd.service -ef $(PREFIX)/lib/systemd/system/relevo-resmgrd.service ]; then \
-	    systemctl link $(PREFIX)/lib/systemd/system/relevo-stop-propagation.service $(PREFIX)/lib/systemd/system/relevo-witness*; fi; \
+	    systemctl link $(PREFIX)/lib/systemd/system/relevo-stop-propagation.service $(PREFIX)/lib/systemd/system/relevo-witness* \
+	      $(PREFIX)/lib/systemd/system/relevo-files@.service; fi; \
 	  $(PREFIX)/lib/relevo/setup-host; \
 	fi
 	@if [ -z "$(DESTDIR)" ] && dpkg-query -W -f='$${Status}' relevo 2>/dev/null | grep -q 'ok installed'; then \

@@ -31,6 +31,7 @@
 #include "cli/commands/service/logs.hpp"
 #include "cli/commands/service/override.hpp"
 #include "cli/commands/service/service.hpp"
+#include "cli/commands/service/sync.hpp"
 #include "cli/commands/update/update.hpp"
 #include "cli/commands/vip/vip.hpp"
 #include "cli/compat/corosync/programs.hpp"
@@ -174,7 +175,7 @@ CommandTable vip_commands() {
 
 CommandTable service_commands() {
   auto table = service_command::commands();
-  for (const auto& more : {service_command::lifecycle_commands(), CommandTable{service_command::logs_command()}, service_command::guard_commands()})
+  for (const auto& more : {service_command::lifecycle_commands(), CommandTable{service_command::sync_command(), service_command::logs_command()}, service_command::guard_commands()})
     table.insert(table.end(), more.begin(), more.end());
   return table;
 }
@@ -183,6 +184,7 @@ int run_host_operation(const Arguments& args) {
   hostd::Handlers handlers;
   for (const auto add : {cluster_admin::add_dlm_handler, doctor::add_handlers, fencing::add_handlers,
                          report_command::add_handlers, service_command::add_handlers, service_command::add_log_handler,
+                         service_command::add_file_handlers,
                          update::add_handlers, vip::add_handlers, witness_admin::add_handlers})
     add(handlers);
   return hostd::client::perform_from_input(handlers, args.words().front());
@@ -271,6 +273,7 @@ CommandTable verbs() {
                           Usage("NAME", 1, 1, "Perform the request on standard input for relevo-hostd.")));
   for (auto& command : update::unit_commands()) table.push_back(std::move(command));
   table.push_back(drill::sandbox_command());
+  table.push_back(service_command::files_command());
   table.push_back(alert_admin::notifier_command());
   for (const auto& name : field_names())
     table.push_back({name, "", [name](const Args& args) { return run_as(name, args); }});

@@ -128,7 +128,7 @@ Status write_units() {
     }
     if (auto done = write_unit(name + ".d/lab.conf", drop_in); !done) return done;
   }
-  for (const auto* name : {"relevo-witness.socket", "relevo-witness@.service"}) {
+  for (const auto* name : {"relevo-witness.socket", "relevo-witness@.service", "relevo-files@.service"}) {
     const auto text = unit_text(name);
     if (!text) return pass(text.error());
     if (auto done = write_unit(name, *text); !done) return done;

@@ -27,6 +27,7 @@ struct SummaryEntry {
   std::optional<takeover::LocalData> local_data{};
   bool is_service = true;
   std::vector<std::string> members{};  ///< the resources that neither the name nor the addresses reveal
+  std::string revisions{};             ///< of the declared files
 };
 
 /// The entries so far, and the primitives that they cover.
@@ -145,6 +146,7 @@ void add_entry(SummaryEntry entry, const status::ClusterView& cluster, const std
     if (!readiness.empty()) readiness = msg::local_data::readiness(readiness).text();
     problems.push_back("Note: " + entry.local_data->finding().text());
   }
+  if (!entry.revisions.empty()) readiness += "; files: " + entry.revisions;
   add_comparison_notes(entry, failover, problems);
   if (is_unmanaged) problems.emplace_back("It is unmanaged or in maintenance, so the cluster does not recover it.");
   add_failures(entry, cluster, summary.checks, problems);
@@ -256,6 +258,7 @@ StatusSummary summarize_services(const cib::Document& document, const status::Cl
     const bool is_serving = one.state == "running" || one.state == "degraded";
     SummaryEntry entry{one.service.definition.name, one.state_text(), is_serving ? one.node : "", one.stopped_resource};
     entry.local_data = one.local_data;
+    entry.revisions = file_sync::revisions_text(one.revisions);
     entry.resources.insert(one.service.primitives.begin(), one.service.primitives.end());
     for (const auto& address : addresses)
       if (address.id == one.service.address_id || address.unit_id == one.service.group_id)

@@ -57,8 +57,9 @@ Status back_up_cluster_files(const io::Root& root) {
   for (const auto& entry : fs::directory_iterator(root.state_dir(), error))
     // `prepared` holds the files of a pending cluster setup (cli/hostd/helper/staging.cpp).
     // `migration-pacemaker` lists the units that a migration has masked, and the masks stay.
+    // `saved-files` has the edits that `relevo service sync` has displaced, and the next destroy would delete them.
     if (const auto name = entry.path().filename();
-        name != "prepared" && name != "destroyed" && name != "migration-pacemaker")
+        name != "prepared" && name != "destroyed" && name != "migration-pacemaker" && name != "saved-files")
       all.push_back(entry.path().string());
   for (const std::string name : {witness::credentials_file, witness::ca_file})
     for (const auto& variant : {name, name + witness::previous_suffix})

@@ -3,6 +3,7 @@
 
 #include "cli/support/output.hpp"
 #include "common/message/codes/unit_guard.hpp"
+#include "resmgr/unit_guard/host/certbot_guard.hpp"
 #include "resmgr/unit_guard/host/guard_files.hpp"
 
 namespace relevo::cli::supervisor {
@@ -10,6 +11,7 @@ namespace relevo::cli::supervisor {
 bool release_guards(const io::Root& root) {
   // A cluster below another root directory does not own the guards of this host.
   if (!root.prefix.empty()) return true;
+  if (const auto removed = unit_guard::set_certbot_guard(false); !removed) print_warning(removed.error().reason);
   const auto before = unit_guard::installed_guards();
   const auto failures = unit_guard::release_all_guards();
   const auto after = unit_guard::installed_guards();

@@ -23,4 +23,7 @@ namespace relevo::cli {
 /// which to look again, in seconds since 1970, or 0 if a trial is due. It is absent while nothing is pending.
 [[nodiscard]] inline std::string next_trial_file(const io::Root& root) { return root.run_dir() + "/next-trial"; }
 
+/// Returns the file that has this node's published reports about declared files. It is absent while there are none.
+[[nodiscard]] inline std::string file_reports_file(const io::Root& root) { return root.run_dir() + "/file-reports"; }
+
 }  // namespace relevo::cli

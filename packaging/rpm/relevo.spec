@@ -197,6 +197,7 @@ cp %{compat_units}/*.service %{unit_directory} || :
 %{unit_directory}/relevo-stop-propagation.service
 %{unit_directory}/relevo-witness.socket
 %{unit_directory}/relevo-witness@.service
+%{unit_directory}/relevo-files@.service
 %{users_directory}/relevo.conf
 %{systemd_directory}/catalog/relevo.catalog
 %{_datadir}/bash-completion/completions/relevo

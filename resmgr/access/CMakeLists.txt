@@ -1,2 +1,2 @@
 relevo_library(resmgr_access PURE DEPS relevo_resmgr_cib_acl relevo_resmgr_cib_attributes relevo_resmgr_events_log
-  relevo_resmgr_cib relevo_resmgr_temporary relevo_common_xml relevo_common_base)
+  relevo_resmgr_cib relevo_resmgr_file_sync relevo_resmgr_temporary relevo_common_xml relevo_common_base)

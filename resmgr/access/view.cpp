@@ -11,7 +11,9 @@
 #include "resmgr/cib/sections.hpp"
 #include "resmgr/cib/unit_notices.hpp"
 #include "resmgr/cib/validate.hpp"
+#include "resmgr/file_sync/reports.hpp"
 #include "resmgr/model/comparison_attributes.hpp"
+#include "resmgr/model/file_sync_attributes.hpp"
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/model/secret.hpp"
 #include "resmgr/model/takeover_attribute.hpp"
@@ -116,8 +118,12 @@ void mask_status(const cib::Document& document, const cib::Document& view, const
     const auto name = xml::attribute_or(found.node(), "name");
     if (hides_alerts && name == cib::alert_notice)
       xml::set_attribute(found.node(), "value", model::hidden_secret);
-    else if (hides_parameters && (name == model::takeover_attribute || name == cib::unit_notice ||
-                                  name == model::comparison_attribute || name == model::certificate_alert_attribute))
+    else if (name == model::revisions_attribute)
+      xml::set_attribute(found.node(), "value",
+                         file_sync::visible_reports(view, xml::attribute_or(found.node(), "value")));
+    else if (hides_parameters &&
+             (name == model::takeover_attribute || name == cib::unit_notice || name == model::comparison_attribute ||
+              name == model::certificate_alert_attribute || name == model::renewal_alert_attribute))
       found.parent().remove_child(found.node());
   }
 }

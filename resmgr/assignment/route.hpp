@@ -1,6 +1,6 @@
 // Decides what one node publishes about the provider of one virtual IP, so that placement can follow the traffic.
 //
-// Unlike an Assignment, a Route outlives the stop of the address. docs/internals/agents.md has the rules.
+// Unlike an Assignment, a Route outlives the stop of the address. docs/internals/addresses.md has the rules.
 #pragma once
 
 #include <cstdint>

@@ -212,6 +212,9 @@ Status Clients::forward(const ReceivedRequest& request, const Caller& caller) {
     if (auto allowed = authorize_request(controller_, *caller.policy, *parsed); !allowed) return allowed;
     temporary::restrict_intent(intent, controller_.document(), *caller.policy);
   }
+  // Another sender can name root as its user, and root can act for another user.
+  if (apply != nullptr && (request.sender.uid != 0 || caller.name != "root"))
+    if (auto allowed = check_declared_files(controller_.document(), apply->change); !allowed) return allowed;
   const auto id = request.connection;
   if (apply != nullptr) temporary_settings_.add_records(apply->change, std::move(intent), process_of(id));
   if (std::holds_alternative<controller::SubscribeRequest>(*parsed)) {

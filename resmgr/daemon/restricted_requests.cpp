@@ -1,13 +1,17 @@
 // Maps each request type to its check in resmgr/access.
 #include "resmgr/daemon/restricted_requests.hpp"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "common/message/codes/acl.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/access/authorize.hpp"
+#include "resmgr/cib/limits.hpp"
 #include "resmgr/client/access.hpp"
 #include "resmgr/client/protocol.hpp"
+#include "resmgr/file_sync/declaration.hpp"
+#include "resmgr/model/file_sync_attributes.hpp"
 #include "resmgr/model/secret.hpp"
 
 namespace relevo::resmgr {
@@ -59,6 +63,16 @@ Status authorize_request(const controller::Controller& controller, const cib::ac
     return {};
   }
   return fail(ErrorKind::permission, msg::acl::needs_exempt_user());
+}
+
+Status check_declared_files(const cib::Document& document, const cib::Change& change) {
+  const auto applied = cib::apply_within_limits(document, change);
+  if (applied) return file_sync::check_unprivileged_change(document, applied->document);
+  // The change may still apply after another one that is waiting. Otherwise the controller reports the same error.
+  const bool names_attribute = std::ranges::any_of(change.operations, [](const cib::Operation& one) {
+    return one.xml.find(model::files_attribute) != std::string::npos;
+  });
+  return names_attribute ? Status(pass(applied.error())) : Status();
 }
 
 Status check_access_request(const cib::Document& document, const std::optional<cib::acl::Policy>& policy,

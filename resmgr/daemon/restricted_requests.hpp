@@ -12,6 +12,9 @@ namespace relevo::resmgr {
 Status authorize_request(const controller::Controller& controller, const cib::acl::Policy& policy,
                          controller::Request& request);
 
+/// Refuses a change of the declared files of a service. It applies to every user but root, with and without ACLs.
+Status check_declared_files(const cib::Document& document, const cib::Change& change);
+
 /// Answers an `access` request. A user without a policy has every right.
 Status check_access_request(const cib::Document& document, const std::optional<cib::acl::Policy>& policy,
                             const nlohmann::json& request);

@@ -144,9 +144,37 @@ void add_certificate_candidates(const CertificateHost& host, const std::vector<s
   }
 }
 
-}  // namespace
+std::set<std::string> named_paths(const CertificateHost& host, const std::set<std::string>& files,
+                                  const std::set<std::string>& directories) {
+  std::set<std::string> candidates;
+  for (const auto& file : files)
+    if (!is_unused_configuration(file))
+      add_certificate_candidates(host, configuration_words(host.read(file)), directories, candidates);
+  return candidates;
+}
 
-std::optional<takeover::Certificate> read_pem_certificate(std::string_view text) {
+/// Debian generates this certificate for each host.
+bool is_snake_oil(const std::string& path) { return path.ends_with("/ssl-cert-snakeoil.pem"); }
+
+struct ParsedCertificate {
+  takeover::Certificate certificate;
+  std::string key_sample;  ///< bytes of the public key that the file of its private key has too; can be empty
+  bool is_authority = false;
+};
+
+/// Returns the start of the modulus of an RSA key, or of the first coordinate of another key.
+std::string key_sample(const DerValue& key_info) {
+  constexpr std::size_t sample_size = 24;
+  const auto parts = der_values(key_info.content);
+  if (parts.size() != 2 || parts[1].content.size() < sample_size + 2) return {};
+  // The first byte of a bit string counts its unused bits.
+  const auto bits = parts[1].content.substr(1);
+  const auto numbers = der_sequence(bits);
+  const bool is_rsa = numbers.size() == 2 && numbers[0].content.size() > 2 * sample_size;
+  return std::string((is_rsa ? numbers[0].content : bits).substr(1, sample_size));
+}
+
+std::optional<ParsedCertificate> parse_certificate(std::string_view text) {
   const auto begin = text.find(pem_begin);
   if (begin == std::string_view::npos) return std::nullopt;
   text.remove_prefix(begin + pem_begin.size());
@@ -156,7 +184,7 @@ std::optional<takeover::Certificate> read_pem_certificate(std::string_view text)
   const auto parts = der_sequence(der);
   auto fields = parts.empty() ? parts : der_values(parts[0].content);
   if (!fields.empty() && fields[0].tag == der_tag::version) fields.erase(fields.begin());
-  constexpr std::size_t issuer = 2, validity = 3, subject = 4;
+  constexpr std::size_t issuer = 2, validity = 3, subject = 4, public_key = 5;
   if (fields.size() <= subject) return std::nullopt;
   const auto times = der_values(fields[validity].content);
   if (times.size() != 2) return std::nullopt;
@@ -166,25 +194,78 @@ std::optional<takeover::Certificate> read_pem_certificate(std::string_view text)
   const bool is_bundle = text.find(pem_begin) != std::string_view::npos &&
                          (has_authority_flag(fields.back()) || fields[issuer].content == fields[subject].content);
   if (!not_before || !not_after || is_bundle) return std::nullopt;
-  return takeover::Certificate{"", "", sha256_fingerprint(der), *not_before, *not_after};
+  return ParsedCertificate{{"", "", sha256_fingerprint(der), *not_before, *not_after},
+                           fields.size() > public_key ? key_sample(fields[public_key]) : "",
+                           has_authority_flag(fields.back())};
+}
+
+/// Returns bytes that contain the public part of the private key in a PEM file. They are empty if the key is encrypted
+/// or lacks that part. Returns nothing if the file has no private key.
+std::optional<std::string> public_part_of_key(std::string_view text) {
+  constexpr std::string_view label_end = "PRIVATE KEY-----", ed25519_identifier = "\x06\x03\x2b\x65\x70";
+  constexpr std::size_t ed25519_size = 48, min_size_with_public_part = 110;
+  const auto begin = text.find(label_end);
+  if (begin == std::string_view::npos || text.substr(0, begin).ends_with("OPENSSH ")) return std::nullopt;
+  if (text.substr(0, begin).ends_with("ENCRYPTED ")) return std::string();
+  text.remove_prefix(begin + label_end.size());
+  // The headers of a key that is encrypted in the older format are not valid base64.
+  auto der = pem_content(text.substr(0, text.find("-----END")));
+  if (der.size() != ed25519_size || der.find(ed25519_identifier) == std::string::npos)
+    return der.size() >= min_size_with_public_part ? der : std::string();
+  std::array<unsigned char, crypto_sign_PUBLICKEYBYTES> public_key{};
+  std::array<unsigned char, crypto_sign_SECRETKEYBYTES> secret_key{};
+  const auto* seed = reinterpret_cast<const unsigned char*>(der.data()) + ed25519_size - crypto_sign_SEEDBYTES;
+  ::crypto_sign_seed_keypair(public_key.data(), secret_key.data(), seed);
+  return std::string(public_key.begin(), public_key.end());
+}
+
+}  // namespace
+
+std::optional<takeover::Certificate> read_pem_certificate(std::string_view text) {
+  const auto parsed = parse_certificate(text);
+  return parsed ? std::optional(parsed->certificate) : std::nullopt;
 }
 
 std::vector<takeover::Certificate> find_certificates(const CertificateHost& host, const std::set<std::string>& files,
                                                      const std::set<std::string>& directories) {
-  std::set<std::string> candidates;
-  for (const auto& file : files)
-    if (!is_unused_configuration(file))
-      add_certificate_candidates(host, configuration_words(host.read(file)), directories, candidates);
   std::vector<takeover::Certificate> found;
-  for (const auto& path : candidates) {
-    // Debian generates this certificate for each host.
-    if (path.ends_with("/ssl-cert-snakeoil.pem")) continue;
-    if (auto certificate = read_pem_certificate(host.read(path))) {
+  for (const auto& path : named_paths(host, files, directories))
+    if (auto certificate = is_snake_oil(path) ? std::nullopt : read_pem_certificate(host.read(path))) {
       certificate->path = path;
       found.push_back(std::move(*certificate));
     }
-  }
   return found;
+}
+
+std::vector<takeover::Certificate> find_keyless_certificates(const CertificateHost& host,
+                                                             const std::set<std::string>& files,
+                                                             const std::set<std::string>& directories) {
+  std::vector<ParsedCertificate> certificates;
+  std::vector<std::string> keys;
+  for (const auto& path : named_paths(host, files, directories)) {
+    const auto text = host.read(path);
+    auto key = public_part_of_key(text);
+    if (auto parsed = parse_certificate(text)) {
+      parsed->certificate.path = path;
+      certificates.push_back(std::move(*parsed));
+      // HAProxy also looks for the key beside its certificate.
+      if (!key) key = public_part_of_key(host.read(path + ".key"));
+    }
+    if (key) keys.push_back(std::move(*key));
+  }
+  const auto may_match = [](const std::string& key, const ParsedCertificate& one) {
+    return key.empty() || key.find(one.key_sample) != std::string::npos;
+  };
+  // A self-signed certificate of a server is often marked as an authority. A key without a certificate reveals it.
+  const bool has_unused_key = std::ranges::any_of(keys, [&](const auto& key) {
+    return std::ranges::none_of(certificates, [&](const auto& one) { return may_match(key, one); });
+  });
+  std::vector<takeover::Certificate> keyless;
+  for (const auto& one : certificates)
+    if ((!one.is_authority || has_unused_key) && !is_snake_oil(one.certificate.path) &&
+        std::ranges::none_of(keys, [&](const auto& key) { return may_match(key, one); }))
+      keyless.push_back(one.certificate);
+  return keyless;
 }
 
 }  // namespace relevo::doctor

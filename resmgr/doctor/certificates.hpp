@@ -29,5 +29,10 @@ struct CertificateHost {
 [[nodiscard]] std::vector<takeover::Certificate> find_certificates(const CertificateHost& host,
                                                                    const std::set<std::string>& files,
                                                                    const std::set<std::string>& directories);
+/// Returns those certificates for which the files name no matching private key, except those of authorities.
+/// An encrypted key may match any certificate.
+[[nodiscard]] std::vector<takeover::Certificate> find_keyless_certificates(const CertificateHost& host,
+                                                                           const std::set<std::string>& files,
+                                                                           const std::set<std::string>& directories);
 
 }  // namespace relevo::doctor

@@ -137,7 +137,7 @@ bool may_pass_later(const ResourceCheck& check, const Launch& launch, const std:
 }  // namespace
 
 void test_configuration(const ServiceHost& host, const ResourceCheck& check, const std::optional<Launch>& launch,
-                        ServiceFacts& facts) {
+                        ServiceFacts& facts, bool loads_zones) {
   constexpr auto part = takeover::check::configuration;
   if (!check.command.empty()) {
     const auto result = host.run({"sh", "-c", "cd /\n" + check.command}, "");
@@ -154,7 +154,8 @@ void test_configuration(const ServiceHost& host, const ResourceCheck& check, con
       is_exact ? *launch
                : Launch{.command = usual_start_command(host, check), .later_directories = check.later_mount_points};
   if (start.command.empty()) return;
-  const auto test = test_command(start.command);
+  auto test = test_command(start.command);
+  if (loads_zones && !test.empty() && test[0] == "named-checkconf") test.insert(test.begin() + 1, "-z");
   const auto result = test.empty() ? std::nullopt : run_like(host, start, test);
   if (!result) return;
   // nginx opens its sockets as the last step of its test, which fails while the virtual IP is on another node.

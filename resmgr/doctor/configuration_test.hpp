@@ -8,7 +8,8 @@ namespace relevo::doctor {
 
 /// Tests the configuration, and sets `facts`. `launch` is the result of check_unit_start() for a unit.
 /// It changes nothing if the resource has no check command and its service has no known test.
+/// With `loads_zones`, the test of BIND also fails for a broken zone, although the server would start without it.
 void test_configuration(const ServiceHost& host, const ResourceCheck& check, const std::optional<Launch>& launch,
-                        ServiceFacts& facts);
+                        ServiceFacts& facts, bool loads_zones = false);
 
 }  // namespace relevo::doctor

@@ -4,6 +4,7 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/cib.hpp"
+#include "common/message/codes/comparison.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/status.hpp"
 #include "resmgr/cib/watchdog.hpp"
@@ -162,6 +163,8 @@ void judge_cluster(const Input& input, const ClusterState& cluster, Findings& ou
     if (std::ranges::count(out, warning, &Finding::evidence) != 0) continue;
     // The check fencing.device reports these warnings.
     if (warning.is_any_of({msg::status::node_cannot_be_fenced, msg::status::node_device_unusable})) continue;
+    // The check takeover.certificates reports these, from newer facts.
+    if (warning.is(msg::comparison::with_remedy)) continue;
     const bool is_fault = warning.is_any_of({msg::cib::cannot_save_configuration, msg::cib::cannot_send_alerts,
                                              msg::cib::safe_mode, msg::cib::repeating_plan, msg::cib::storage_lost});
     out.push_back(

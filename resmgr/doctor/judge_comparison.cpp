@@ -57,9 +57,9 @@ void judge_comparison(const Hosts& hosts, const scheduler::ClusterState& cluster
       if (one.topic == takeover::ComparisonTopic::port && facts != host.second.resources.end() &&
           !facts->second.inventory.probe_port_remedy.empty())
         one.remedy = facts->second.inventory.probe_port_remedy;
+      const bool is_note = !one.is_warning && !one.is_status_warning;
       if (const auto id = comparison_check(one.topic); !id.empty())
-        out.push_back({id, one.is_warning ? Grade::warn : Grade::pass, name, one.resource, one.evidence, one.remedy,
-                       !one.is_warning});
+        out.push_back({id, is_note ? Grade::pass : Grade::warn, name, one.resource, one.evidence, one.remedy, is_note});
     }
   }
 }

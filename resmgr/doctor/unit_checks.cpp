@@ -12,6 +12,7 @@
 #include "common/message/codes/unit_guard.hpp"
 #include "resmgr/doctor/tool_search.hpp"
 #include "resmgr/doctor/unit_properties.hpp"
+#include "resmgr/model/file_sync_attributes.hpp"
 #include "resmgr/model/service_units.hpp"
 #include "resmgr/unit_guard/guard.hpp"
 
@@ -87,7 +88,9 @@ class UnitCheck {
     auto others = unit_.list("Wants");
     std::ranges::copy(unit_.list("Requires"), std::back_inserter(others));
     return std::ranges::any_of(others, [&](const std::string& name) {
-      if (!name.ends_with(".service") || std::ranges::count(after, name) == 0) return false;
+      if (!name.ends_with(".service") || name.starts_with(model::files_unit_prefix) ||
+          std::ranges::count(after, name) == 0)
+        return false;
       const UnitProperties other(host_.run({"systemctl", "show", "--", name}, "").value_or(ProgramResult()).output);
       return other.value("Type") == "oneshot" && other.value("ActiveState") != "active";
     });
@@ -126,11 +129,18 @@ class UnitCheck {
           later.push_back(fields[1]);
   }
 
+  [[nodiscard]] bool is_loaded(const std::string& name) const {
+    const auto shown = host_.run({"systemctl", "show", "--", name}, "").value_or(ProgramResult());
+    return UnitProperties(shown.output).value("LoadState") == "loaded";
+  }
+
   UserMessage requirement_problem() {
     for (const std::string setting : {"Requires", "BindsTo", "Requisite"})
       for (const auto& name : unit_.list(setting)) {
         // Every service requires its slice and sysinit.target, which exist on any running host.
         if (name.ends_with(".slice") || name == "sysinit.target" || !seen_.insert(name).second) continue;
+        // The condition of Relevo's own unit is normally false, so only its absence matters.
+        if (name.starts_with(model::files_unit_prefix) && is_loaded(name)) continue;
         UnitCheck other(host_, check_, coverage_, seen_);
         if (const auto problem = other.problem_of(name, true); !problem.empty()) {
           // A loaded unit fails this start only if systemd waits for it and learns of its failure in time.

@@ -1,5 +1,5 @@
 // Runs a fencing job. A job consists of levels, a level of steps, and a step of attempts.
-// levels.cpp selects the levels. docs/internals/agents.md, "The job", lists the rules.
+// levels.cpp selects the levels. docs/internals/fence-agents.md, "Fencing jobs", lists the rules.
 #include "resmgr/fencer/fencer.hpp"
 
 #include <algorithm>

@@ -203,7 +203,8 @@ std::vector<Readiness> with_notes(const scheduler::ClusterState& cluster,
                                   const takeover::ComparisonFindings& comparison, std::vector<Readiness> all) {
   for (const auto& finding : comparison)
     for (auto& one : all)
-      if (concerns(finding, one) && finding.text() != one.reason) one.comparison_notes.push_back(finding.text());
+      if ((finding.is_warning || !finding.is_status_warning) && concerns(finding, one) && finding.text() != one.reason)
+        one.comparison_notes.push_back(finding.text());
   for (const auto& service : takeover::local_data(cluster))
     for (auto& one : all)
       if (service.by_resource.contains(one.resource)) one.local_data = service.by_resource.at(one.resource);

@@ -27,6 +27,7 @@ const AttributeRow* find_attribute_row(AttributeKind kind, std::string_view name
       {meta, "relevo-choice", own_object},
       {meta, "relevo-derived-timeouts", own_object},
       {meta, "relevo-drain", own_object},
+      {meta, "relevo-files", root},  // Only root itself may change it: see file_sync::check_unprivileged_change().
       {meta, "relevo-kill-after", own_object},
       {meta, "relevo-local-files", own_object},
       {meta, "relevo-moving", own_object},
@@ -54,6 +55,7 @@ const AttributeRow* find_attribute_row(AttributeKind kind, std::string_view name
       {node, "relevo-apart", own_object},
       {node, "relevo-certificates", own_object},
       {node, "relevo-disk", own_object},
+      {node, "relevo-renewal", own_object},
       {node, "relevo-repeating-plan", own_object},
       {node, "relevo-unit-states", own_object},
       {node, "relevo-update", own_object},
@@ -80,6 +82,7 @@ const AttributeRow* find_attribute_row(AttributeKind kind, std::string_view name
       {node, "relevo-witness", other_resources},
       {node, "#erased-history", other_resources},
       {node, "#erased-unfencing", other_resources},
+      {node, "#file-revisions", other_resources},
       {node, "#node-unfenced", other_resources},
       {node, "#revoked-unfencing", other_resources},
       {node, "#storage-in-doubt", other_resources},

@@ -1,5 +1,5 @@
 // The scores of nodes for virtual IPs, and the node attributes in which the tracker publishes them for the scheduler
-// and the tools. docs/internals/agents.md explains how priority, health and stickiness combine.
+// and the tools. docs/internals/tracker.md explains how priority, health and stickiness combine.
 #pragma once
 
 #include <cstdint>

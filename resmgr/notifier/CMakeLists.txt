@@ -1,2 +1,2 @@
-relevo_library(resmgr_notifier PURE DEPS relevo_common_base relevo_resmgr_events_log relevo_resmgr_forecast
+relevo_library(resmgr_notifier PURE DEPS relevo_common_base relevo_resmgr_events_log relevo_resmgr_file_sync relevo_resmgr_forecast
   relevo_resmgr_model relevo_resmgr_scheduler relevo_resmgr_takeover nlohmann_json::nlohmann_json)

@@ -4,9 +4,11 @@
 #include <algorithm>
 
 #include "common/message/codes/comparison.hpp"
+#include "common/message/codes/file_sync.hpp"
 #include "common/message/codes/forecast.hpp"
 #include "common/message/codes/readiness.hpp"
 #include "common/message/codes/takeover.hpp"
+#include "resmgr/file_sync/reports.hpp"
 #include "resmgr/forecast/active_instances.hpp"
 #include "resmgr/forecast/wanted_instances.hpp"
 #include "resmgr/takeover/comparison_findings.hpp"
@@ -51,6 +53,21 @@ void observe_services(const scheduler::ClusterState& cluster, Observation& seen)
   }
 }
 
+/// The service would start on its target, so the status has only a warning. An administrator must still act, so the
+/// notifier counts it as a defect.
+void add_file_problem(const scheduler::ClusterState& cluster, const std::vector<file_sync::Declaration>& declarations,
+                      forecast::Readiness& readiness) {
+  const auto shortfall = shortfall_of(readiness);
+  if (shortfall != Shortfall::none && shortfall != Shortfall::unproven) return;
+  for (const auto& one : declarations) {
+    if (one.resources.front() != readiness.resource) continue;
+    const auto problem = file_sync::failover_problem(cluster, one, readiness.target);
+    if (problem.empty()) continue;
+    readiness.verdict = takeover::Verdict::unchecked;
+    readiness.reason = msg::file_sync::needs_attention(problem);
+  }
+}
+
 }  // namespace
 
 Shortfall shortfall_of(const forecast::Readiness& readiness) {
@@ -64,7 +81,7 @@ Shortfall shortfall_of(const forecast::Readiness& readiness) {
   if (reason.is_any_of({msg::takeover::no_target, msg::takeover::no_promotion_target, msg::takeover::quorum_lost}))
     return Shortfall::no_target;
   const std::initializer_list<MessageId> faults{msg::readiness::start_failed, msg::readiness::trial_failed,
-                                                msg::comparison::with_remedy};
+                                                msg::comparison::with_remedy, msg::file_sync::needs_attention};
   const bool has_fault = std::ranges::any_of(faults, [&](MessageId code) { return !reason.find(code).empty(); });
   return readiness.verdict == Verdict::blocked || has_fault ? Shortfall::defect : Shortfall::unproven;
 }
@@ -75,12 +92,14 @@ Observation observe(const cib::Document& document, const forecast::Conditions& c
   observe_nodes(cluster, seen);
   observe_services(cluster, seen);
   const auto findings = takeover::comparison_findings(cluster);
+  const auto declarations = file_sync::declarations(document);
   for (auto one : forecast::assess(document, conditions)) {
     // If evidence is missing too, an expired certificate or a missing route is only a note of the verdict.
     for (const auto& finding : findings)
       if (finding.is_warning && finding.node == one.target && shortfall_of(one) == Shortfall::unproven &&
           std::ranges::count(one.comparison_notes, finding.text()) != 0)
         one.reason = finding.text();
+    add_file_problem(cluster, declarations, one);
     seen.readiness.emplace(one.resource, one);
   }
   return seen;

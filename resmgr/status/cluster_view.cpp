@@ -286,7 +286,11 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
   cluster.watchdogs = cib::node_watchdogs(document);
   for (auto& warning : cib::watchdog_state_warnings(document)) cluster.warnings.push_back(std::move(warning));
   for (const auto& one : takeover::local_data(facts)) cluster.local_data[one.service] = one.paths;
-  for (const auto& one : takeover::comparison_findings(facts)) cluster.comparison_notes.push_back(one.text());
+  for (const auto& one : file_sync::declarations(document))
+    cluster.file_revisions[one.service] = file_sync::node_revisions(facts, one);
+  for (auto& warning : file_sync::revision_warnings(document, facts)) cluster.warnings.push_back(std::move(warning));
+  for (const auto& one : takeover::comparison_findings(facts))
+    (one.is_status_warning ? cluster.warnings : cluster.comparison_notes).push_back(one.text());
   put_moved(cluster, document, facts, holdings);
   put_tickets(cluster, document);
   return cluster;

@@ -13,6 +13,7 @@
 #include "resmgr/cib/document.hpp"
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/client/client.hpp"
+#include "resmgr/file_sync/reports.hpp"
 #include "resmgr/status/pacemaker/cluster_status.hpp"
 #include "resmgr/status/pacemaker/status_line.hpp"
 
@@ -54,6 +55,7 @@ struct ClusterView : ClusterStatus {
   std::map<std::string, std::vector<std::string>> local_data;
   /// What the comparison of the nodes has found. These never count as warnings either.
   std::vector<UserMessage> comparison_notes;
+  std::map<std::string, std::vector<file_sync::NodeRevision>> file_revisions;  ///< by service
 };
 
 /// Reads a CIB. `snapshot` adds who leads and whether the partition is quorate; for a file it may be empty.

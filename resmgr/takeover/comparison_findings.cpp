@@ -5,9 +5,11 @@
 #include <chrono>
 #include <map>
 
+#include "common/base/mount_table.hpp"
 #include "common/base/text.hpp"
 #include "common/message/codes/comparison.hpp"
 #include "resmgr/model/comparison_attributes.hpp"
+#include "resmgr/model/file_sync_attributes.hpp"
 #include "resmgr/model/service_attribute.hpp"
 #include "resmgr/takeover/local_data.hpp"
 
@@ -18,6 +20,17 @@ namespace {
 struct LocalFileSettings {
   std::string resource, service{};
   std::vector<std::string> patterns{};
+  std::vector<std::string> synced_paths{};  ///< from relevo-files
+
+  /// Returns how to make a file equal on all nodes. `by_hand` applies to a resource that is no part of a service.
+  [[nodiscard]] UserMessage remedy(const std::vector<std::string>& paths, const MessageCode<1>& by_hand) const {
+    const auto is_synced = [&](const std::string& path) {
+      return std::ranges::any_of(synced_paths, [&](const auto& one) { return is_at_or_below(path, one); });
+    };
+    if (service.empty()) return by_hand(declaration(paths));
+    return (std::ranges::all_of(paths, is_synced) ? msg::comparison::fix_by_sync : msg::comparison::fix_by_declaring)(
+        service, declaration(paths));
+  }
 
   /// Returns the command that keeps the patterns, and also covers the paths.
   [[nodiscard]] std::string declaration(const std::vector<std::string>& paths) const {
@@ -33,7 +46,9 @@ std::optional<LocalFileSettings> local_file_settings(const scheduler::ClusterSta
   for (const auto& [name, value] : scheduler::meta_attributes(cluster, *index)) meta.emplace(name, value);
   auto patterns = split(meta["relevo-local-files"], ',');
   std::erase(patterns, "");
-  return LocalFileSettings{id, meta[model::service_attribute], patterns};
+  auto synced_paths = split(meta[model::files_attribute], ',');
+  std::erase(synced_paths, "");
+  return LocalFileSettings{id, meta[model::service_attribute], patterns, synced_paths};
 }
 
 std::string utc_minute(std::int64_t seconds) {
@@ -84,7 +99,7 @@ ComparisonFinding files_finding(std::string_view node, const std::vector<Differe
           reference,
           false,
           text::files_differ(node, reference, files.size() > max_names ? text::and_more(list) : list),
-          text::fix_files(settings.declaration(paths))};
+          settings.remedy(paths, text::fix_files)};
 }
 
 /// Describes a difference other than that of a file.
@@ -106,7 +121,7 @@ ComparisonFinding single_finding(std::string_view node, const Difference& one, c
   const auto evidence =
       one.kind == DifferenceKind::certificate_missing ? text::certificate_missing : text::certificate_differs;
   return finding(ComparisonTopic::certificate, evidence(path, node, one.reference),
-                 text::fix_certificate(settings.declaration({path})));
+                 settings.remedy({path}, text::fix_certificate));
 }
 
 }  // namespace
@@ -151,6 +166,10 @@ ComparisonFindings comparison_findings(const scheduler::ClusterState& cluster, s
     group.second.push_back(one);
   }
   for (const auto& [key, group] : files) findings.push_back(files_finding(node, group.second, group.first));
+  for (auto& one : findings)
+    one.is_status_warning =
+        one.topic == ComparisonTopic::certificate &&
+        !local_file_settings(cluster, one.resource).value_or(LocalFileSettings()).synced_paths.empty();
   std::ranges::stable_partition(findings, &ComparisonFinding::is_warning);
   return findings;
 }

@@ -24,6 +24,8 @@ struct ComparisonFinding {
   std::string reference{};  ///< the node with which it was compared; can be empty
   bool is_warning = false;  ///< an expired certificate or a missing route; any other finding is a note
   UserMessage evidence{}, remedy{};
+  /// It concerns a certificate of a service with declared files. It counts as a warning, but changes no readiness.
+  bool is_status_warning = false;
 
   /// Returns the evidence, followed by the remedy.
   [[nodiscard]] UserMessage text() const;

@@ -57,7 +57,10 @@ std::string guard_text(const Guard& guard) {
                 guard.main);
   // systemd does not treat a failed condition as an error, so package scripts succeed on a standby node.
   // At shutdown, only a direct stop can ignore an ordering that waits for the resource manager.
-  const auto test = guard.is_retired ? retired_assertion(guard) : guard_condition(guard.main) + "\nRefuseManualStop=no";
+  auto test = guard.is_retired ? retired_assertion(guard) : guard_condition(guard.main) + "\nRefuseManualStop=no";
+  // ExecStartPre= would come too late, because it runs after the unit's own test of its configuration.
+  if (!guard.is_retired && !guard.files_unit.empty())
+    test += fmt::format("\nRequires={0}\nAfter={0}", guard.files_unit);
   // `systemctl status` can omit a failed condition, but it shows the documentation.
   const auto own_path = guard_path(guard_target(guard.units.empty() ? guard.main : guard.units.front(), guard.main));
   return fmt::format("{}[Unit]\nDocumentation=file:{}\n{}\n{}{}\n{}{}\n", comment, own_path, test, main_setting,
@@ -76,11 +79,12 @@ std::optional<Guard> parse_guard(std::string_view text) {
   return guard.main.empty() || guard.units.empty() ? std::nullopt : std::optional(guard);
 }
 
-void add_guards(Guards& guards, const std::vector<std::string>& members) {
+void add_guards(Guards& guards, const std::vector<std::string>& members, const std::string& files_unit) {
   for (const auto& member : members) {
     auto& guard = guards[guard_target(member, members.front())];
     guard.main = members.front();
     guard.units.push_back(member);
+    if (member.ends_with(".service")) guard.files_unit = files_unit;
   }
 }
 

@@ -1,7 +1,7 @@
 // The start guard: a drop-in that lets systemd start a unit only on the node where the cluster has placed it.
 //
 // The guard is a condition on a file in /run, the start permission. It therefore holds after a boot and while Relevo is
-// down, whatever requests the start. docs/internals/agents.md gives the reasons.
+// down, whatever requests the start. docs/internals/units.md gives the reasons.
 #pragma once
 
 #include <map>
@@ -36,6 +36,8 @@ struct Guard {
   bool is_retired = false;
   /// The managed units that need these units. A retired guard then tests their permissions. They are not read back.
   std::set<std::string> dependents{};
+  /// The unit that must complete an installation of files before a start, or empty. It is not read back either.
+  std::string files_unit{};
   bool operator==(const Guard&) const = default;
 };
 /// The guards by their target.
@@ -53,6 +55,6 @@ struct Requirements {
   bool operator==(const Requirements&) const = default;
 };
 /// Adds the guards of one resource. Its main unit is the first member.
-void add_guards(Guards& guards, const std::vector<std::string>& members);
+void add_guards(Guards& guards, const std::vector<std::string>& members, const std::string& files_unit = {});
 
 }  // namespace relevo::unit_guard

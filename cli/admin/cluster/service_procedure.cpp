@@ -69,8 +69,10 @@ int run_or_preview(session::Session& session, procedure::StepMachine& procedure,
 }
 
 int update_service(session::Session& session, const std::string& name, const service::Request& request,
-                   service::Mode mode, bool may_ask) {
-  service::Environment environment{metadata::ask_agent, session::address_checker(""), session.snapshot().local_node};
+                   service::Mode mode, bool may_ask, service::Environment environment) {
+  environment.load_metadata = metadata::ask_agent;
+  environment.probe_address = session::address_checker("");
+  environment.local_node = session.snapshot().local_node;
   if (may_ask) environment.confirm = confirm_local_data;
   return run_or_preview(session, *service::update(name, request, std::move(environment), mode), mode);
 }

@@ -24,7 +24,6 @@
 #include "common/message/codes/service.hpp"
 #include "common/net/tcp_probe.hpp"
 #include "common/systemd/client.hpp"
-#include "common/xml/tree.hpp"
 #include "resmgr/doctor/areas.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
 #include "resmgr/unit_guard/host/systemctl.hpp"
@@ -49,14 +48,6 @@ struct LocalPart {
   }
 };
 
-/// Removes the bans of `relevo resource move` and `relevo vip release`. They are temporary, so the node must be
-/// checked.
-void remove_temporary_bans(const cib::Document& document) {
-  auto constraints = document.section("constraints");
-  const auto is_ban = [](const pugi::xml_node& one) { return xml::attribute_or(one, "id").starts_with("cli-ban-"); };
-  while (const auto ban = constraints.find_child(is_ban)) constraints.remove_child(ban);
-}
-
 Result<LocalPart> plan_local_part(const io::Root& root, const service::NodeRequest& order,
                                   const service::UnitSets& sets = {}) {
   const auto local = doctor::read_local_cib(root);
@@ -68,7 +59,7 @@ Result<LocalPart> plan_local_part(const io::Root& root, const service::NodeReque
   if (!change.errors.empty()) return fail(change.errors.front());
   const auto planned = cib::apply(*local.document, {change.operations, "", "", "", now.at});
   if (!planned) return pass(planned.error());
-  remove_temporary_bans(planned->document);
+  service::remove_temporary_bans(planned->document);
   const auto found = service::find_service(planned->document, order.service);
   if (!found) return pass(found.error());
   const auto cluster = scheduler::read_cluster_state(planned->document, now.at, now.utc_offset);

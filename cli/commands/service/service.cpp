@@ -5,6 +5,9 @@
 
 #include "cli/admin/cluster/service_procedure.hpp"
 #include "cli/admin/cluster/vip_cluster.hpp"
+#include "cli/admin/files/first_copy.hpp"
+#include "cli/admin/files/local_files.hpp"
+#include "cli/admin/files/publication.hpp"
 #include "cli/commands/service/node_checks.hpp"
 #include "cli/commands/service/unit_control.hpp"
 #include "cli/diagnosis/doctor/local.hpp"
@@ -55,8 +58,11 @@ int configure(const Arguments& args, service::Request request) {
 
   auto session = cluster_admin::open_cluster();
   if (!session) return print_error(session.error());
+  if (!request.files.empty())
+    if (const auto allowed = files::require_root(); !allowed) return print_error(allowed.error());
   return cluster_admin::update_service(*session, request.service, request, requested_mode(args),
-                                       !is_update && !args.has("yes"));
+                                       !is_update && !args.has("yes"),
+                                       files::copy_functions(requested_mode(args), request.force));
 }
 
 int add(const Arguments& args) { return configure(args, {.units = args.words()}); }
@@ -125,6 +131,8 @@ Result<service::NodeReport> perform(const service::NodeRequest& order) {
   if (action == NodeAction::inspect || action == NodeAction::release)
     for (const auto& unit : order.released_units)
       std::ranges::move(await_release(unit), std::back_inserter(report->warnings));
+  // relevo-hostd does the same within seconds, and repeats it after a failure. The status must be right at once.
+  if (action == NodeAction::inspect || action == NodeAction::release) (void)files::refresh_node();
   return report;
 }
 
@@ -147,6 +155,7 @@ CommandTable commands() {
                 "Several units start in the given order. Repeat --vip and --check for several addresses and checks.\n\n"
                 "Examples:\n"
                 "  relevo service add nginx --vip 192.168.1.20 --http /\n"
+                "  relevo service add nginx --vip 192.168.1.20 --files /etc/nginx --files /etc/letsencrypt\n"
                 "  relevo service add haproxy --vip 192.168.1.20 --everywhere\n"
                 "  relevo service add smbd --vip 192.168.1.21 --device /dev/sdb1 --directory /srv/share --fstype xfs",
                 service_options(false))),
@@ -154,8 +163,9 @@ CommandTable commands() {
               Usage("NAME", 1, 1,
                     "Change the given options of a service. If the change fails, the command reverts it.\n"
                     "Only a change of the file system restarts the units.\n"
-                    "--unit, --vip, --check and --local-files can be repeated, and replace the whole list.\n"
-                    "The value 'none' clears --http, --tcp, --check, --gateway, --device, --local-files or a timeout.\n"
+                    "--unit, --vip, --check, --files and --local-files can be repeated, and replace the whole list.\n"
+                    "The value 'none' clears --http, --tcp, --check, --gateway, --device, --files, --local-files or a "
+                    "timeout.\n"
                     "Without options, the command reads the members and timeouts of the units again.\n\n"
                     "Examples:\n"
                     "  relevo service update nginx --http /health --add-vip 2001:db8::20\n"

@@ -1,4 +1,4 @@
 relevo_library(cli_commands_update SHELL DEPS relevo_cli_plans_update relevo_cli_admin_cluster relevo_cli_hostd_client
   relevo_cli_hostd_core relevo_resmgr_edit relevo_resmgr_temporary relevo_cli_session relevo_cli_supervisor relevo_cli_support
   relevo_common_base relevo_common_io relevo_resmgr_cib relevo_resmgr_client relevo_resmgr_status
-  relevo_cli_admin_witness relevo_common_script_scan nlohmann_json::nlohmann_json)
+  relevo_cli_admin_signing relevo_cli_admin_witness relevo_common_script_scan nlohmann_json::nlohmann_json)

@@ -1,55 +1,24 @@
-// Signs, sends, verifies and performs the requests of an update.
+// Sends and performs the requests of an update.
 #include "cli/commands/update/node.hpp"
 
+#include "cli/admin/signing/signed_requests.hpp"
 #include "cli/commands/update/local_state.hpp"
-#include "cli/hostd/client/client.hpp"
 #include "cli/hostd/core/identity.hpp"
-#include "cli/supervisor/preflight.hpp"
 #include "cli/supervisor/systemd_manager.hpp"
 #include "common/io/boot_id.hpp"
 #include "common/io/file.hpp"
-#include "common/message/codes/hostd.hpp"
+#include "common/io/root.hpp"
 #include "common/message/codes/update.hpp"
-#include "resmgr/client/protocol.hpp"
 
 namespace relevo::cli::update {
 namespace {
 
 struct Request {
-  std::string challenge{};  ///< the signature of the answer covers it
-  std::string nonce{};      ///< NodeReport::nonce, which only a change needs
+  std::string nonce{};  ///< NodeReport::nonce, which only a change needs
   std::optional<Run> run{};
   std::optional<Job> job{};
-  RELEVO_WIRE(challenge, nonce, run, job)
+  RELEVO_WIRE(nonce, run, job)
 };
-
-/// `purpose` keeps a signature from being valid for any other use of the cluster key.
-Result<std::string> signature_of(const std::string& purpose, const std::string& text) {
-  const auto config = supervisor::check_config({});
-  if (!config) return pass(config.error());
-  if (const auto is_private = supervisor::check_key({}, *config); !is_private) return pass(is_private.error());
-  const auto key = io::read_file(supervisor::key_path({}, *config));
-  if (!key) return pass(key.error());
-  return hostd::keyed_digest(*key, fmt::format("relevo update {}\n{}", purpose, text));
-}
-
-Result<nlohmann::json> sign(const std::string& purpose, const nlohmann::json& content) {
-  const auto text = resmgr::write_json(content);
-  const auto signature = signature_of(purpose, text);
-  if (!signature) return pass(signature.error());
-  return nlohmann::json{{"content", text}, {"signature", *signature}};
-}
-
-Result<nlohmann::json> verify(const std::string& purpose, const nlohmann::json& envelope) {
-  const auto text = resmgr::text_of(envelope, "content");
-  const auto expected = signature_of(purpose, text);
-  if (!expected) return pass(expected.error());
-  // With digests under a random key, the time of the comparison reveals nothing about the expected signature.
-  const auto key = hostd::new_secret();
-  if (hostd::keyed_digest(key, *expected) != hostd::keyed_digest(key, resmgr::text_of(envelope, "signature")))
-    return fail(ErrorKind::permission, msg::update::signature_invalid());
-  return resmgr::read_json(text);
-}
 
 Result<std::string> read_nonce(bool replaces) {
   const auto path = io::Root{}.run_dir() + "/update-nonce";
@@ -107,36 +76,21 @@ Result<NodeReport> perform(const Request& request) {
                     is_coordinated_here(*run) && may_unit_run(coordinator_command)};
 }
 
-bool is_unknown_request(const Error& error) {
-  return error.kind == ErrorKind::not_found &&
-         (error.reason.code().empty() || error.reason.is(msg::hostd::unknown_request));
-}
-
-Reports exchange(const std::string& self, const Strings& nodes, Request request) {
+Reports exchange(const std::string& self, const Strings& nodes, const Request& request) {
   Reports reports;
-  hostd::ByHost<nlohmann::json> envelopes;
-  hostd::ByHost<std::string> challenges;
-  for (const auto& node : nodes) {
-    request.challenge = challenges[node] = hostd::new_secret();
+  hostd::ByHost<nlohmann::json> requests;
+  for (const auto& node : nodes)
     if (node == self)
       reports.emplace(node, perform(request));
-    else if (const auto envelope = sign("request", hostd::encode(request)))
-      envelopes[node] = *envelope;
     else
-      reports.emplace(node, pass(envelope.error()));
-  }
-  if (!envelopes.empty()) {
-    const auto answers = hostd::client::request_each({}, hostd::ops.update_node, envelopes);
-    for (const auto& [node, envelope] : envelopes) {
-      const auto answer = answers ? answers->at(node) : pass(answers.error());
-      reports.emplace(
-          node, answer.and_then(std::bind_front(verify, "answer " + challenges[node])).map(hostd::decode<NodeReport>));
-    }
-  }
+      requests[node] = hostd::encode(request);
+  for (const auto& [node, answer] : signing::send(hostd::ops.update_node, requests))
+    reports.emplace(node, answer.map(hostd::decode<NodeReport>));
   for (auto& [node, report] : reports)
     if (!report)
-      report = fail(!is_unknown_request(report.error()) ? msg::update::request_failed(node, report.error().reason)
-                                                        : msg::update::release_too_old(node));
+      report = fail(node == self || report.error().kind != ErrorKind::unsupported
+                        ? msg::update::request_failed(node, report.error().reason)
+                        : msg::update::release_too_old(node));
   return reports;
 }
 
@@ -146,16 +100,16 @@ Reports inspect_nodes(const std::string& self, const Strings& nodes) { return ex
 
 Status change_node(const std::string& self, const std::string& node, NodeReport& report, const Run& run,
                    const std::optional<Job>& job) {
-  const auto answer = exchange(self, {node}, {"", report.nonce, run, job}).at(node);
+  const auto answer = exchange(self, {node}, {report.nonce, run, job}).at(node);
   if (!answer) return pass(answer.error());
   report = *answer;
   return {};
 }
 
 Result<nlohmann::json> answer_request(const nlohmann::json& envelope) {
-  const auto request = verify("request", envelope).map(hostd::decode<Request>);
-  const auto report = request.and_then(perform);
-  return report ? sign("answer " + request->challenge, hostd::encode(*report)) : pass(report.error());
+  return signing::answer(hostd::ops.update_node, envelope, [](const nlohmann::json& request) {
+    return perform(hostd::decode<Request>(request)).map(hostd::encode<NodeReport>);
+  });
 }
 
 }  // namespace relevo::cli::update

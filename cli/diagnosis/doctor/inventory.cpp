@@ -62,23 +62,9 @@ bool is_permanent_path(const std::string& path, const LocalMounts& mounts) {
 }
 
 std::vector<takeover::Certificate> certificates_of(const ServiceFiles& files, const InventoryContext& context) {
-  constexpr std::size_t max_read = 1U << 20;
-  const auto host = local_service_host(context.deadline, [] {});
-  const auto read = [&](const std::string& path) {
-    // Configurations also name databases and other large files.
-    std::error_code ignored;
-    return is_permanent_path(path, context.mounts) && std::filesystem::file_size(path, ignored) <= max_read
-               ? host.read(path, max_read).value_or("")
-               : "";
-  };
-  const auto list = [&](const std::string& path) {
-    const auto entries =
-        is_permanent_path(path, context.mounts) ? entries_of(path) : std::vector<std::filesystem::path>();
-    return std::vector<std::string>(entries.begin(), entries.end());
-  };
   auto searched = files.configuration;
   searched.insert(files.named.begin(), files.named.end());
-  return find_certificates({read, list}, searched, files.directories);
+  return find_certificates(certificate_host(context.mounts), searched, files.directories);
 }
 
 /// Returns the accounts of the units, and the owners of the configuration files and of the unused `mount_points`.
@@ -121,6 +107,22 @@ ResourceFacts read_resource_inventory(const ResourceCheck& resource,
 }
 
 }  // namespace
+
+CertificateHost certificate_host(const LocalMounts& mounts) {
+  constexpr std::size_t max_read = 1U << 20;
+  const auto read = [&mounts, host = local_service_host(Clock::now(), [] {})](const std::string& path) {
+    // Configurations also name databases and other large files.
+    std::error_code ignored;
+    return is_permanent_path(path, mounts) && std::filesystem::file_size(path, ignored) <= max_read
+               ? host.read(path, max_read).value_or("")
+               : "";
+  };
+  const auto list = [&mounts](const std::string& path) {
+    const auto entries = is_permanent_path(path, mounts) ? entries_of(path) : std::vector<std::filesystem::path>();
+    return std::vector<std::string>(entries.begin(), entries.end());
+  };
+  return {read, list};
+}
 
 std::optional<HostInventory> read_host_inventory() {
   const auto routes = net::main_route_table();

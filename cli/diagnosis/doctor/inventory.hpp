@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/diagnosis/doctor/publication.hpp"
+#include "resmgr/doctor/certificates.hpp"
 
 namespace relevo::cli::doctor {
 
@@ -17,5 +18,8 @@ namespace relevo::cli::doctor {
 [[nodiscard]] relevo::doctor::AccountIds find_data_owners(const io::Root& root,
                                                           const std::vector<relevo::doctor::ResourceCheck>& resources,
                                                           const std::string& mount_point, Clock::time_point deadline);
+
+/// Returns the access to the permanent files of this host, for a search for certificates. `mounts` must outlive it.
+[[nodiscard]] relevo::doctor::CertificateHost certificate_host(const relevo::doctor::LocalMounts& mounts);
 
 }  // namespace relevo::cli::doctor

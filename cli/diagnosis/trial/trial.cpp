@@ -59,27 +59,12 @@ class Round {
 
   /// Returns a report for `resource`, and then one for each of the others.
   Result<std::vector<NodeReport>> run() {
-    const auto deadline = Clock::now() + std::chrono::milliseconds(
-                                             std::clamp<std::int64_t>(request_.time_limit_ms, 1, max_time_limit / 1ms));
-    if (!root_.prefix.empty()) return fail(msg::trial::other_root());
-    auto lock = doctor::take_lock(root_, "trial", deadline);
-    const auto cib = doctor::read_local_cib(root_);
-    if (!cib.document || cib.node.empty()) return fail(cib.error);
-    if (!lock) return fail(msg::trial::another_trial());
-    const auto cluster = current_state(*cib.document);
-    const auto node = find_node(cluster, cib.node);
-    // Without the current configuration, the node cannot know which file systems are shared.
-    if (!node || !cib.snapshot.synced || !cib.snapshot.quorate) return fail(msg::doctor::cluster_busy());
-    const auto work = doctor::plan_work(cib, cib.node);
-    request_.others.insert(request_.others.begin(), request_.resource);
-    for (const auto& name : request_.others) {
-      const auto subject = find_subject(*cib.document, cluster, name);
-      attempts_.push_back(subject ? Attempt{*subject, plan_trial(cluster, *node, *subject, work.scope.resources)}
-                                  : Attempt{.error = subject.error().reason});
-    }
-    start_resources(work.scope, std::max<std::int64_t>((deadline - Clock::now()) / 1ms, 1));
+    auto basis = begin();
+    if (!basis) return pass(basis.error());
+    const auto& [cib, cluster, work, time_limit_ms] = *basis;
+    start_resources(work.scope, time_limit_ms);
     // A command that waits for the lock gets its turn between two scheduled trials.
-    if (request_.purpose == Purpose::schedule) lock->reset();
+    if (request_.purpose == Purpose::schedule) lock_.reset();
 
     // The resources may have moved meanwhile.
     const auto after = doctor::plan_work(doctor::read_local_cib(root_), cib.node);
@@ -94,7 +79,67 @@ class Round {
     return reports;
   }
 
+  /// Implements try_files().
+  Result<NodeReport> run_with(files::Snapshot files) {
+    const auto basis = begin();
+    if (!basis) return pass(basis.error());
+    auto& attempt = attempts_.front();
+    auto& order = attempt.plan.order;
+    // Without the units, a trial says nothing about their files.
+    if (!attempt.error.empty() || order.steps.empty() || !attempt.plan.omitted.empty()) return attempt.report();
+    order.time_limit_ms = basis->time_limit_ms;
+    order.is_expected_to_fail = needs_peers(doctor::read_starts(root_, basis->cib.node), order);
+    order.files = std::move(files);
+    attempt.outcome = order.is_expected_to_fail ? run_with_short_checks(order) : run_overlapping({order}).front();
+    auto report = attempt.report();
+    order.files = {};
+    if (!report.failed_resource.empty() && !attempt.outcome.sought_peers &&
+        run_overlapping({order}).front().reason.empty())
+      report.result = result::failed;
+    return report;
+  }
+
  private:
+  /// The state from which the trials are planned.
+  struct Basis {
+    doctor::LocalCib cib;
+    scheduler::ClusterState cluster;
+    doctor::LocalWork work;
+    std::int64_t time_limit_ms = 0;  ///< what remains after the wait for the lock
+  };
+
+  /// Takes the lock of trials, and plans the attempts.
+  Result<Basis> begin() {
+    const auto deadline = Clock::now() + std::chrono::milliseconds(
+                                             std::clamp<std::int64_t>(request_.time_limit_ms, 1, max_time_limit / 1ms));
+    if (!root_.prefix.empty()) return fail(msg::trial::other_root());
+    auto lock = doctor::take_lock(root_, "trial", deadline);
+    auto cib = doctor::read_local_cib(root_);
+    if (!cib.document || cib.node.empty()) return fail(cib.error);
+    if (!lock) return fail(msg::trial::another_trial());
+    lock_ = std::move(*lock);
+    auto cluster = current_state(*cib.document);
+    const auto node = find_node(cluster, cib.node);
+    // Without the current configuration, the node cannot know which file systems are shared.
+    if (!node || !cib.snapshot.synced || !cib.snapshot.quorate) return fail(msg::doctor::cluster_busy());
+    auto work = doctor::plan_work(cib, cib.node);
+    request_.others.insert(request_.others.begin(), request_.resource);
+    for (const auto& name : request_.others) {
+      const auto subject = find_subject(*cib.document, cluster, name);
+      attempts_.push_back(subject ? Attempt{*subject, plan_trial(cluster, *node, *subject, work.scope.resources)}
+                                  : Attempt{.error = subject.error().reason});
+    }
+    return Basis{std::move(cib), std::move(cluster), std::move(work),
+                 std::max<std::int64_t>((deadline - Clock::now()) / 1ms, 1)};
+  }
+
+  /// Returns whether the previous trial of a unit has failed for want of another host.
+  static bool needs_peers(const doctor::StoredStarts& starts, const Order& order) {
+    return std::ranges::any_of(order.steps, [&](const Step& step) {
+      return !step.units.empty() && starts.contains(step.resource) && starts.at(step.resource).needs_peers;
+    });
+  }
+
   /// How long a health check may take if it has failed before for want of another host.
   static constexpr std::int64_t short_check_ms = 5000;
 
@@ -136,8 +181,7 @@ class Round {
       if (may_omit) omit_if_futile(starts, attempt);
       if (order.steps.empty() || attempt.is_omitted) continue;
       order.time_limit_ms = time_limit_ms;
-      order.is_expected_to_fail = std::ranges::any_of(
-          order.steps, [&](const Step& step) { return !step.units.empty() && starts[step.resource].needs_peers; });
+      order.is_expected_to_fail = needs_peers(starts, order);
       if (may_omit && order.is_expected_to_fail) {
         attempt.outcome = run_with_short_checks(order);
         continue;
@@ -244,6 +288,7 @@ class Round {
 
   io::Root root_;
   Request request_;
+  io::Fd lock_;
   std::vector<Attempt> attempts_;
   std::int64_t began_ms_ = 0;
   std::map<std::string, relevo::doctor::ResourceFacts> facts_;
@@ -299,6 +344,11 @@ NodeReport run_here(const io::Root& root, const Request& request) {
   auto first = reports.front();
   first.others.assign(reports.begin() + 1, reports.end());
   return first;
+}
+
+NodeReport try_files(const io::Root& root, const std::string& service, files::Snapshot files) {
+  const auto report = Round(root, {.resource = service}).run_with(std::move(files));
+  return report ? *report : NodeReport{result::unchecked, report.error().reason};
 }
 
 std::map<std::string, std::vector<NodeReport>> run_on_nodes(const io::Root& root, const Strings& resources,

@@ -44,6 +44,9 @@ struct NodeReport {
 
 /// Runs the trials and the static checks on this node, and publishes their results.
 [[nodiscard]] NodeReport run_here(const io::Root& root, const Request& request);
+/// Runs the trial of a service on this node with other files, and records nothing. The result is `failed` only if the
+/// trial has needed no other host, and passes with the node's own files.
+[[nodiscard]] NodeReport try_files(const io::Root& root, const std::string& service, files::Snapshot files);
 /// Runs the trials of the resources on the nodes in parallel. Returns the reports of each node, one for each resource.
 [[nodiscard]] std::map<std::string, std::vector<NodeReport>> run_on_nodes(const io::Root& root,
                                                                           const Strings& resources, Duration time_limit,

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "cli/hostd/protocol/base64.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/result.hpp"
 
@@ -36,8 +37,5 @@ class Identity {
 [[nodiscard]] std::string keyed_digest(const std::string& secret, const std::string& text);
 /// Returns 32 random bytes in hexadecimal.
 [[nodiscard]] std::string new_secret();
-[[nodiscard]] std::string to_base64(std::string_view bytes);
-/// Returns an empty string if the text is not valid base64.
-[[nodiscard]] std::string from_base64(std::string_view text);
 
 }  // namespace relevo::cli::hostd

@@ -106,6 +106,7 @@ Helper::Helper(io::Loop& loop, io::Root root, uid_t client_uid)
       staging_(root_),
       coordinated_stop_(loop, root_, [this] { stop_without_coordinator(); }),
       doctor_(loop, root_, std::bind_front(&Helper::run_child, this)),
+      file_catch_up_(loop, root_, std::bind_front(&Helper::run_child, this)),
       reports_(loop, std::bind_front(&Helper::run_child, this)),
       rejection_timer_(loop) {
   add_cluster_handlers();
@@ -271,7 +272,9 @@ void Helper::on_frame(const std::shared_ptr<io::Connection>& from, const io::Fra
   const auto args = object_of(*request, "words");
   const auto* operation = find_operation(Channel::helper_socket, resmgr::text_of(*request, "what"), args);
   if (operation == nullptr) return responder.end(error_reply(404, msg::hostd::unknown_request()));
-  if (!handlers_.run(*operation, args, responder)) run_child({*operation, args}, responder);
+  // The largest revision has 2 MiB of contents and as much of names, and is sent in base64.
+  const auto max_answer = operation == &ops.read_files ? 2 * max_child_answer : max_child_answer;
+  if (!handlers_.run(*operation, args, responder)) run_child({*operation, args, max_answer}, responder);
 }
 
 void Helper::run_cluster_command(const OperationRow* verb, const ClusterCommand& request, Responder responder) {
@@ -399,7 +402,8 @@ void Helper::check_account(const Account& account, const Responder& responder) {
 
 void Helper::stop_without_coordinator() {
   // A command, possibly the stop, is running. CoordinatedStop retries in a second.
-  if (children_.size() > doctor_.running_commands() + reports_.running_commands()) return;
+  if (children_.size() > doctor_.running_commands() + reports_.running_commands() + file_catch_up_.running_commands())
+    return;
   // The stop would be refused every second until an administrator has released the lockspaces.
   if (!io::dlm_lockspaces().empty()) return;
   log::write(Level::notice, msg::hostd::stop_coordinator_lost());

@@ -12,6 +12,7 @@
 #include "cli/hostd/core/host_metrics.hpp"
 #include "cli/hostd/helper/coordinated_stop.hpp"
 #include "cli/hostd/helper/doctor_runner.hpp"
+#include "cli/hostd/helper/file_catch_up.hpp"
 #include "cli/hostd/helper/history_requests.hpp"
 #include "cli/hostd/helper/report_jobs.hpp"
 #include "cli/hostd/helper/staging.hpp"
@@ -62,6 +63,7 @@ class Helper {
   Staging staging_;
   CoordinatedStop coordinated_stop_;
   DoctorRunner doctor_;
+  FileCatchUp file_catch_up_;
   ReportJobs reports_;
   HostMetrics metrics_{loop_, root_};
   HistoryRequests history_{loop_, root_};

@@ -162,6 +162,8 @@ struct MetricsStatus {
 struct Clock { std::int64_t time_ms = 0; bool running = false; RELEVO_WIRE(time_ms, running) };
 /// `only` is empty, or names a check or an area. With `record`, the results of the takeover checks are published.
 struct CheckSelection { std::string only{}; bool record = false; RELEVO_WIRE(only, record) };
+/// `changes` says what the node has done to its files. After an `error`, the node must try again soon.
+struct CatchUpLog { Strings changes{}; UserMessage error{}; RELEVO_WIRE(changes, error) };
 struct PeriodicChecks { bool all = false; RELEVO_WIRE(all) };
 struct ReportRange { std::int64_t from_ms = 0, to_ms = 0; std::size_t max_bytes = 0; RELEVO_WIRE(from_ms, to_ms, max_bytes) };
 struct ReportJob { std::uint64_t id = 0; RELEVO_WIRE(id) };

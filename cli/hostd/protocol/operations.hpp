@@ -211,6 +211,11 @@ class Operations {
   Operation<cli::service::LogQuery, cli::service::NodeLog> service_logs =
       add({{"service-logs"}, child, relayed, 20s, quiet});
 
+  // `relevo service sync`. cli/admin/files/requests.hpp defines the requests, which only root can sign.
+  Operation<json, json> read_files = add({{"read-service-files"}, child, relayed, 15s, quiet});
+  Operation<json, json> change_files = add({{"service-files"}, child, relayed, 20min});
+  Operation<Nothing, CatchUpLog> catch_up_files = add({{"catch-up-files"}, child, internal, 30min, quiet});
+
   // `relevo vip`
   Operation<AddressCheck, AddressVerdict> check_address = add({{"address-check"}, child, relayed, 45s});
 

@@ -46,7 +46,7 @@ struct Holders {
 
 /// Returns the cluster node name for a NodeFile::name of the plan.
 [[nodiscard]] std::string node_of(const ImportPlan& plan, const std::string& server);
-/// Returns the tracker's parameters for one node, sorted by name. See docs/internals/agents.md, "The tracker".
+/// Returns the tracker's parameters for one node, sorted by name. See docs/internals/tracker.md, "The tracker".
 [[nodiscard]] edit::Pairs tracker_parameters(const ImportPlan& plan, const std::string& server);
 /// Returns the name under which the tracker calls an instance's notify scripts.
 /// This is the service name, or the instance name if the node has a sync group or several instances for the service.

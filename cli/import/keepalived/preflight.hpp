@@ -1,5 +1,5 @@
 // Preflight checks for an import. Each node reports whether keepalived runs and which checks and scripts work.
-// A temporary preflight resource collects the reports. See docs/internals/agents.md, "The tracker".
+// A temporary preflight resource collects the reports. See docs/internals/tracker.md, "The tracker".
 #pragma once
 
 #include <chrono>

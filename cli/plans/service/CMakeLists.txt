@@ -7,5 +7,5 @@ add_custom_command(
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 relevo_library(cli_plans_service PURE SOURCES ${sources} ${table}
   DEPS relevo_cli_hostd_protocol relevo_common_base relevo_common_xml relevo_resmgr_cib
-  relevo_resmgr_edit relevo_resmgr_edit_vip relevo_resmgr_forecast relevo_resmgr_model relevo_resmgr_procedure
+  relevo_resmgr_edit relevo_resmgr_edit_vip relevo_resmgr_file_sync relevo_resmgr_forecast relevo_resmgr_model relevo_resmgr_procedure
   relevo_resmgr_scheduler relevo_resmgr_takeover relevo_resmgr_doctor relevo_resmgr_temporary relevo_resmgr_unit_guard nlohmann_json::nlohmann_json)

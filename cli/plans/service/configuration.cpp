@@ -14,6 +14,7 @@
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
+#include "resmgr/file_sync/declaration.hpp"
 #include "resmgr/model/service_attribute.hpp"
 #include "resmgr/model/service_units.hpp"
 #include "resmgr/model/unit_name.hpp"
@@ -92,6 +93,8 @@ Service read_service(const cib::Document& document, const pugi::xml_node& unit) 
   definition.unit = first.name;
   if (!first.has_derived_start) definition.start_timeout = first.start_timeout;
   if (!first.has_derived_stop) definition.stop_timeout = first.stop_timeout;
+  for (auto& one : file_sync::declarations(document))
+    if (one.service == definition.name) definition.files = std::move(one.paths);
   read_ownership(document, service);
   read_addresses(document, service);
   service.is_changing = std::ranges::any_of(

@@ -201,7 +201,7 @@ class Lifecycle final : public procedure::StepMachine {
     // A second attempt must not skip the node that has failed, because it would then stop a working copy.
     if (before_.state != "running" && !procedure::failed_action(document, subject().clone_id, "start").empty())
       return fail(not_running(state, before_));
-    auto nodes = before_.unit_nodes;
+    auto nodes = request_.node.empty() ? before_.unit_nodes : Names{request_.node};
     std::ranges::stable_partition(nodes, [&](const auto& node) { return node != before_.node; });
     info_.push_back(msg::service_lifecycle::rolling_restart_plan(name(), join(nodes, ", ")));
     // A shared address stays on its node. The health checks would move it while the units are down, so they stop too.

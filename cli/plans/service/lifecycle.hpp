@@ -24,7 +24,9 @@ enum class Action : std::uint8_t { move, restart, stop, start };
 struct ActionRequest {
   Action action = Action::start;
   std::string service;
-  std::string node{};  ///< the target of a move; if it is empty, the cluster selects another node
+  /// The target of a move; if it is empty, the cluster selects another node. For a restart of a service that runs
+  /// everywhere, the only node to restart.
+  std::string node{};
 };
 
 /// Refuses a move that would not succeed. cli/session/planned_move.hpp implements it.

@@ -11,6 +11,7 @@
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_update.hpp"
+#include "common/xml/tree.hpp"
 #include "resmgr/doctor/containers.hpp"
 #include "resmgr/forecast/fencing.hpp"
 #include "resmgr/forecast/forecast.hpp"
@@ -102,6 +103,12 @@ UnitSets merged_unit_sets(const NodeReports& reports) {
   for (const auto& [node, report] : reports)
     for (const auto& [unit, set] : report.unit_sets) merge_unit_sets(sets[unit], set);
   return sets;
+}
+
+void remove_temporary_bans(const cib::Document& document) {
+  auto constraints = document.section("constraints");
+  const auto is_ban = [](const pugi::xml_node& one) { return xml::attribute_or(one, "id").starts_with("cli-ban-"); };
+  while (const auto ban = constraints.find_child(is_ban)) constraints.remove_child(ban);
 }
 
 void refuse_unknown_options(const Request& request, NodeReports& reports) {

@@ -27,6 +27,10 @@ Result<Prediction> check_cluster(const cib::Document& document, const Definition
 /// Checks that the cluster manages the `current` service, and would run a new or running one after the change.
 Status check_change(const procedure::Observation& state, const Service& current, const Prediction& prediction);
 
+/// Removes the bans of `relevo resource move` and `relevo vip release` from a planned configuration. They are
+/// temporary, so their nodes must be prepared too.
+void remove_temporary_bans(const cib::Document& document);
+
 /// Returns the units and timeouts that cover all nodes.
 [[nodiscard]] UnitSets merged_unit_sets(const NodeReports& reports);
 /// Gives a node a problem for each option of the request that its release would ignore, but must not.

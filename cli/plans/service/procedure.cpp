@@ -19,6 +19,7 @@
 #include "common/message/codes/service_update.hpp"
 #include "common/message/codes/trial.hpp"
 #include "resmgr/cib/resource_view.hpp"
+#include "resmgr/file_sync/declaration.hpp"
 #include "resmgr/model/kill_after.hpp"
 #include "resmgr/model/trial_start.hpp"
 #include "resmgr/model/unit_name.hpp"
@@ -76,7 +77,12 @@ class Update final : public procedure::StepMachine {
   Step next(const cib::Document& document, const forecast::Conditions& conditions, const Outcome& outcome) override {
     if (const auto& error = outcome.read_error) return unknown_outcome(*error);
     conditions_ = conditions;
-    auto step = advance({document, conditions.now}, outcome);
+    auto step = postponed_ ? after_file_restore(outcome) : advance({document, conditions.now}, outcome);
+    if (must_restore_files(document, step)) {
+      has_copied_files_ = false;
+      postponed_ = std::exchange(
+          step, {.kind = Step::Kind::perform, .stage = Step::Stage::revert, .perform = environment_.restore_files});
+    }
     step.info = std::exchange(summary_.info, {});
     step.warnings = std::exchange(summary_.warnings, {});
     return step;
@@ -85,6 +91,7 @@ class Update final : public procedure::StepMachine {
  private:
   enum class Stage : std::uint8_t {
     beginning,
+    copying,
     checking,
     confirming,
     preparing,
@@ -103,6 +110,8 @@ class Update final : public procedure::StepMachine {
     switch (stage_) {
       case Stage::beginning:
         return begin(state);
+      case Stage::copying:
+        return outcome.has_succeeded() ? ask_nodes(Stage::checking, NodeAction::check) : failure_step(outcome.cause());
       case Stage::checking:
         return outcome.has_succeeded() ? after_check(state, reports()) : failure_step(outcome.cause());
       case Stage::confirming:
@@ -230,7 +239,30 @@ class Update final : public procedure::StepMachine {
     prediction_ = std::move(*prediction);
     if (const auto allowed = check_change(state, original_, prediction_); !allowed)
       return failure_step(allowed.error());
-    return ask_nodes(Stage::checking, NodeAction::check);
+    if (has_copied_files_ || !lacks_paths(original_)) return ask_nodes(Stage::checking, NodeAction::check);
+    has_copied_files_ = true;
+    stage_ = Stage::copying;
+    const auto planned = std::make_shared<cib::Document>(std::move(target->document));
+    return {.kind = Step::Kind::perform,
+            .perform = [this, planned] { return environment_.copy_files(*planned, original_, wanted_); }};
+  }
+
+  /// Returns whether the request declares a path that `service` does not have.
+  [[nodiscard]] bool lacks_paths(const Service& service) const {
+    return std::ranges::any_of(wanted_.definition.files,
+                               [&](const auto& path) { return !file_sync::is_within(path, service.definition.files); });
+  }
+
+  /// The files return before the units do, but only if the configuration is certain not to declare them.
+  [[nodiscard]] bool must_restore_files(const cib::Document& document, const Step& step) const {
+    return has_copied_files_ && (step.kind == Step::Kind::failed || stage_ == Stage::restoring) &&
+           !step.error.reason.is(msg::service::outcome_unknown) &&
+           lacks_paths(find_service(document, name()).value_or(Service()));
+  }
+
+  Step after_file_restore(const Outcome& outcome) {
+    if (!outcome.has_succeeded()) summary_.warnings.push_back(outcome.cause().reason);
+    return std::exchange(postponed_, std::nullopt).value_or(Step());
   }
 
   [[nodiscard]] Step refuse(const UserMessage& problems) const {
@@ -509,8 +541,9 @@ class Update final : public procedure::StepMachine {
   std::optional<forecast::Conditions> conditions_;  ///< of the current call of next()
   Stage stage_ = Stage::beginning;
   Service original_, wanted_;  ///< before and after the run; the first is empty for a new service
-  bool was_running_ = false, has_resolved_aliases_ = false;
-  std::string http_path_;  ///< of a check whose port is not known yet
+  bool was_running_ = false, has_resolved_aliases_ = false, has_copied_files_ = false;
+  std::optional<Step> postponed_;  ///< the step that follows the restore of the files
+  std::string http_path_;          ///< of a check whose port is not known yet
   Prediction prediction_;
   std::string start_node_;  ///< see Placement
   UnitSets sets_;

@@ -3,7 +3,8 @@
 // An addition and an update have the same steps:
 //
 //   1. Check the request, the cluster and every node. A failure changes nothing. Search for data that does not move,
-//      and choose the node on which a new service starts (see placement.hpp).
+//      and choose the node on which a new service starts (see placement.hpp). Newly declared files are copied before
+//      the nodes are checked, and restored after a failure.
 //   2. Disable the units on every node, and stop the copies of new units that the cluster would not keep.
 //   3. Commit the phases of the change (see phases.hpp), and wait for each.
 //   4. Verify the start guards, and test the ports from another node.
@@ -18,7 +19,7 @@
 #include <memory>
 #include <string>
 
-#include "cli/plans/service/request.hpp"
+#include "cli/plans/service/configuration.hpp"
 #include "resmgr/edit/addresses.hpp"
 #include "resmgr/procedure/step.hpp"
 
@@ -34,6 +35,11 @@ struct Environment {
   std::string local_node{};  ///< a new service starts here if several nodes run it beside their data
   /// Optional. A step `perform` calls it before the first change, after a warning about data. An error ends the run.
   std::function<Status()> confirm{};
+  /// Required for a request with --files. A step `perform` copies the new paths to the other nodes before they are
+  /// checked. It gets the configuration after the change, and the service before and after it.
+  std::function<Status(const cib::Document&, const Service&, const Service&)> copy_files{};
+  /// Reverts what copy_files() has done, also after its failure.
+  std::function<Status()> restore_files{};
 };
 
 /// Whether a procedure changes anything. A preview ends with `done` after the checks. That step has the change in

@@ -15,6 +15,7 @@
 #include "common/message/codes/vip_command.hpp"
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/vip/new_address.hpp"
+#include "resmgr/file_sync/declaration.hpp"
 #include "resmgr/model/unit_name.hpp"
 
 namespace relevo::cli::service {
@@ -179,6 +180,17 @@ void parse_local_files(const Request& request, Definition& definition, edit::Edi
               result);
 }
 
+Result<std::string> parse_synced_path(std::string path) {
+  while (path.size() > 1 && path.ends_with('/')) path.pop_back();
+  return file_sync::check_path(path).map([&] { return path; });
+}
+
+void parse_synced_paths(const Request& request, Definition& definition, edit::EditResult& result) {
+  if (request.files == Names{no_value}) return definition.files.clear();
+  change_list(definition.files, {"files", request.files, {}, {}, !request.service.empty(), false}, parse_synced_path,
+              result);
+}
+
 /// Returns whether the option is valid.
 bool parse_timeout(const std::string& text, std::chrono::milliseconds longest,
                    std::optional<std::chrono::milliseconds>& timeout) {
@@ -245,6 +257,7 @@ Request request_of(const Definition& definition) {
                   .gateway = definition.gateway,
                   .vips = definition.addresses,
                   .local_files = definition.local_files,
+                  .files = definition.files,
                   .everywhere = definition.everywhere};
   for (const auto& unit : definition.units) request.units.push_back(short_unit_name(unit));
   for (const auto& check : definition.checks) request.checks.push_back(health::check_text(check, definition.address));
@@ -295,6 +308,7 @@ Definition parse_request(const Request& request, edit::EditResult& result, const
   parse_checks(request, is_complete, current, definition, result);
   parse_file_system(request, is_complete, definition, result);
   parse_local_files(request, definition, result);
+  parse_synced_paths(request, definition, result);
   if (definition.everywhere && definition.file_system)
     result.add_error(msg::service::file_system_everywhere(), "everywhere");
   if (!request.gateway.empty()) definition.gateway.clear();

@@ -19,7 +19,7 @@ using Names = std::vector<std::string>;
 /// Returns whether the list has the name.
 [[nodiscard]] bool is_listed(const Names& names, std::string_view name);
 
-/// The value that clears a check, the gateway, the device, the local files or a timeout.
+/// The value that clears a check, the gateway, the device, a list of files or a timeout.
 inline constexpr const char* no_value = "none";
 
 /// The options as the user has entered them. An empty member means that the option was not given.
@@ -39,6 +39,7 @@ struct Request {
   std::vector<std::string> add_units{}, add_vips{}, add_checks{};
   std::vector<std::string> remove_units{}, remove_vips{}, remove_checks{};
   std::vector<std::string> local_files{};  ///< each has one pattern, or several that are separated by commas
+  std::vector<std::string> files{};        ///< the paths that `relevo service sync` copies
   bool everywhere = false;                 ///< run the units on all nodes, and move only the addresses
   bool no_everywhere = false;              ///< run the units only on the node with the addresses
   bool force = false;                      ///< create an address even if another host answers for it
@@ -66,6 +67,7 @@ struct Definition {
   std::optional<std::chrono::milliseconds> start_timeout{}, stop_timeout{};
   /// The patterns of the files that each node keeps for itself, which the units have in relevo-local-files.
   std::vector<std::string> local_files{};
+  std::vector<std::string> files{};  ///< the paths that the units have in relevo-files
   bool operator==(const Definition&) const = default;
 };
 

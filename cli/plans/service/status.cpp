@@ -71,6 +71,8 @@ ServiceStatus status_of(const procedure::Observation& state, const Service& serv
   const auto cluster = scheduler::read_cluster_state(state.document(), state.now().at, state.now().utc_offset);
   for (auto& one : takeover::local_data(cluster))
     if (one.service == service.definition.name) status.local_data = std::move(one);
+  for (const auto& one : file_sync::declarations(state.document()))
+    if (one.service == service.definition.name) status.revisions = file_sync::node_revisions(cluster, one);
   const auto unit = scheduler::find_resource(cluster, service.unit_id);
   for (const auto& one : service.units)
     if (const auto index = scheduler::find_resource(cluster, one.id);
@@ -130,6 +132,8 @@ nlohmann::json to_json(const ServiceStatus& status) {
           {"addresses", definition.addresses},
           {"checks", checks},
           {"local_files", definition.local_files},
+          {"files", definition.files},
+          {"file_revisions", file_sync::to_json(status.revisions)},
           {"local_data", status.local_data ? status.local_data->paths : Names()},
           {"guarded", service.is_guarded()},
           {"start_timeout", timeout(definition.start_timeout)},
@@ -158,6 +162,11 @@ std::vector<std::string> status_lines(const ServiceStatus& status) {
   for (const auto& check : definition.checks)
     lines.push_back("  health check: " + health::options_text(check.options) + check_target(check));
   if (!definition.gateway.empty()) lines.push_back("  gateway check: " + definition.gateway);
+  if (!definition.files.empty())
+    lines.push_back(fmt::format("  files: {} ({})", join(definition.files, ", "), revisions_text(status.revisions)));
+  for (const auto& one : status.revisions)
+    if (const auto line = fmt::format("  Warning: {}", one.warning); !one.warning.empty() && !is_listed(lines, line))
+      lines.push_back(line);
   if (!definition.local_files.empty()) lines.push_back("  local files: " + join(definition.local_files, ", "));
   if (const auto& data = status.local_data) {
     lines.push_back("  Note: " + data->finding().text());

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cli/plans/service/configuration.hpp"
+#include "resmgr/file_sync/reports.hpp"
 #include "resmgr/procedure/observation.hpp"
 #include "resmgr/takeover/local_data.hpp"
 
@@ -24,6 +25,7 @@ struct ServiceStatus {
   std::optional<takeover::LocalData> local_data{};  ///< the data that does not move with the service
   /// The units on `node` that a package upgrade has stopped. The cluster counts them as running, and so does `state`.
   std::vector<std::string> waiting_units{};
+  std::vector<file_sync::NodeRevision> revisions{};  ///< of the declared files
 
   /// Returns the state for a person to read.
   [[nodiscard]] std::string state_text() const {

@@ -21,6 +21,7 @@
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/vip/new_address.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
+#include "resmgr/model/file_sync_attributes.hpp"
 #include "resmgr/model/kill_after.hpp"
 #include "resmgr/model/service_attribute.hpp"
 #include "resmgr/model/service_units.hpp"
@@ -317,6 +318,8 @@ class ServiceWriter {
       }
       if (is_new || !change_.request.local_files.empty())
         set_meta(primitive, {{local_files_meta, join(wanted_.local_files, ",")}});
+      if (is_new || !change_.request.files.empty())
+        set_meta(primitive, {{model::files_attribute, join(wanted_.files, ",")}});
       if (!is_new) write_recovery(primitive);
       write_members_and_timeouts(unit, is_new);
       write_kill_delay(primitive, is_new);

@@ -1,5 +1,5 @@
 // Edits the health checks in the trackers' parameters. One tracker runs all checks of `relevo vip check`, and a
-// location rule uses its node attribute as the score. See docs/internals/agents.md, "The tracker".
+// location rule uses its node attribute as the score. See docs/internals/tracker.md, "The tracker".
 #include "resmgr/edit/vip/checks.hpp"
 
 #include <algorithm>

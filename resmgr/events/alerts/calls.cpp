@@ -11,6 +11,7 @@
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/events/alerts/builtin.hpp"
 #include "resmgr/model/comparison_attributes.hpp"
+#include "resmgr/model/file_sync_attributes.hpp"
 #include "resmgr/model/pacemaker_version.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
 
@@ -40,7 +41,8 @@ bool selects(const pugi::xml_node& alert, const Event& event) {
   const auto select = alert.child("select");
   if (!xml::first_element(select))
     return event.kind != Kind::attribute || event.variables.at("attribute_name") == cib::witness_notice ||
-           event.variables.at("attribute_name") == model::certificate_alert_attribute;
+           event.variables.at("attribute_name") == model::certificate_alert_attribute ||
+           event.variables.at("attribute_name") == model::renewal_alert_attribute;
   constexpr const char* elements[] = {"select_nodes", "select_fencing", "select_resources", "select_attributes"};
   const auto wanted = select.child(elements[static_cast<std::size_t>(event.kind)]);
   if (event.kind != Kind::attribute || !wanted.child("attribute")) return !wanted.empty();

@@ -1,2 +1,2 @@
 relevo_library(resmgr_unit_guard_watch PURE DEPS relevo_common_base relevo_common_xml relevo_resmgr_cib relevo_resmgr_model
-  relevo_resmgr_scheduler relevo_resmgr_takeover relevo_resmgr_unit_guard)
+  relevo_resmgr_file_sync relevo_resmgr_scheduler relevo_resmgr_takeover relevo_resmgr_unit_guard)

@@ -5,6 +5,7 @@
 
 #include "common/base/text.hpp"
 #include "resmgr/cib/resource_view.hpp"
+#include "resmgr/file_sync/declaration.hpp"
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/kill_after.hpp"
 #include "resmgr/model/service_attribute.hpp"
@@ -112,6 +113,10 @@ ConfiguredUnits configured_units(const cib::Document& document, LocalTime now) {
     return view.provider() == "relevo" && view.type() == "healthcheck";
   });
   for (const auto& primitive : primitives) add_primitive(primitive, checks, now, units);
+  for (const auto& declaration : file_sync::declarations(document))
+    for (auto& [name, unit] : units)
+      if (std::ranges::find_first_of(unit.resources, declaration.resources) != unit.resources.end())
+        unit.files_unit = file_sync::files_unit(declaration.service);
   // A guard tests the permission of one unit, so a second owner could not start the member.
   std::set<std::string> taken;
   for (auto& entry : units)
@@ -125,7 +130,7 @@ Requirements requirements_of(const ConfiguredUnits& units) {
   Requirements required;
   for (const auto& [name, unit] : units)
     if (unit.is_guarded)
-      add_guards(required.guards, unit.members);
+      add_guards(required.guards, unit.members, unit.files_unit);
     else
       required.plain_units.insert(name);
   return required;

@@ -24,6 +24,7 @@ struct ConfiguredUnit {
   /// The unit of the same service that starts after this one, if it need not wait for the settle time of this one.
   std::string next_unit;
   std::optional<Duration> kill_after;  ///< from relevo-kill-after, unless the service has a file system
+  std::string files_unit;              ///< see Guard::files_unit
 };
 /// The units by their full name.
 using ConfiguredUnits = std::map<std::string, ConfiguredUnit>;

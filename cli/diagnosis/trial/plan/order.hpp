@@ -4,6 +4,7 @@
 #include <map>
 
 #include "cli/hostd/protocol/codec.hpp"
+#include "cli/plans/files/tree.hpp"
 #include "resmgr/takeover/observations.hpp"
 
 namespace relevo::takeover {
@@ -40,7 +41,8 @@ struct Order {
   std::uint64_t memory_limit = 0;    ///< in bytes, including the files that the trial writes
   std::size_t overlap = 1;           ///< how many trials share the limits of the node
   bool is_expected_to_fail = false;  ///< the previous trial has failed for want of another host
-  RELEVO_WIRE(steps, stopped_units, mount_points, host_entries, time_limit_ms, memory_limit, overlap)
+  files::Snapshot files{};           ///< these replace the files of the host in their scope
+  RELEVO_WIRE(steps, stopped_units, mount_points, host_entries, time_limit_ms, memory_limit, overlap, files)
 };
 
 /// What has happened. The trial has passed if `reason` is empty.

@@ -35,21 +35,6 @@ std::string without_rise(const std::string& text) {
   return health::options_text(*options).append(health::without_options(text));
 }
 
-Step step_of(const ClusterState& cluster, ResourceIndex index, scheduler::NodeIndex node, const ResourceCheck& check) {
-  Step step{check.id,         {},
-            check.provider,   check.type,
-            check.parameters, default_operation(cluster, index, "start").timeout.count()};
-  for (const auto operation : cluster.resources[index].operations)
-    if (cluster.operations[operation].name == "start") step.timeout_ms = cluster.operations[operation].timeout.count();
-  if (check.standard == "systemd")
-    step.units = model::unit_members(check.type, check.parameter(model::units_variable));
-  else
-    step.parameters = scheduler::agent_variables(cluster, scheduler::instance_on(cluster, index, node), node, "start");
-  if (const auto text = step.parameters.find(health::check_parameter); text != step.parameters.end())
-    text->second = without_rise(text->second);
-  return step;
-}
-
 Obstacle obstacle_of(const ClusterState& cluster, ResourceIndex index, const std::set<ResourceIndex>& prerequisites) {
   const auto& resource = cluster.resources[index];
   const auto is_storage = [&](ResourceIndex one) {
@@ -95,6 +80,21 @@ std::vector<Subject> all_subjects(const cib::Document& document, const ClusterSt
     covered.insert(primitives.begin(), primitives.end());
   }
   return subjects;
+}
+
+Step step_of(const ClusterState& cluster, ResourceIndex index, scheduler::NodeIndex node, const ResourceCheck& check) {
+  Step step{check.id,         {},
+            check.provider,   check.type,
+            check.parameters, default_operation(cluster, index, "start").timeout.count()};
+  for (const auto operation : cluster.resources[index].operations)
+    if (cluster.operations[operation].name == "start") step.timeout_ms = cluster.operations[operation].timeout.count();
+  if (check.standard == "systemd")
+    step.units = model::unit_members(check.type, check.parameter(model::units_variable));
+  else
+    step.parameters = scheduler::agent_variables(cluster, scheduler::instance_on(cluster, index, node), node, "start");
+  if (const auto text = step.parameters.find(health::check_parameter); text != step.parameters.end())
+    text->second = without_rise(text->second);
+  return step;
 }
 
 Plan plan_trial(const ClusterState& cluster, scheduler::NodeIndex node, const Subject& subject,

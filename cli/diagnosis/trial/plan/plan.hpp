@@ -19,6 +19,10 @@ Result<Subject> find_subject(const cib::Document& document, const scheduler::Clu
 /// Returns all services and other top-level resources. One without a trial still gets its static checks.
 [[nodiscard]] std::vector<Subject> all_subjects(const cib::Document& document, const scheduler::ClusterState& cluster);
 
+/// Returns the start of one primitive on the node. A health check then needs to pass only once.
+[[nodiscard]] Step step_of(const scheduler::ClusterState& cluster, scheduler::ResourceIndex index,
+                           scheduler::NodeIndex node, const relevo::doctor::ResourceCheck& check);
+
 /// The work of one node. It is empty if the subject runs there, is disabled, or may not run there.
 struct Plan {
   Order order;                              ///< without the limits

@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <csignal>
 
+#include "cli/admin/files/disk/installer.hpp"
+#include "cli/admin/files/disk/reader.hpp"
 #include "cli/diagnosis/trial/sandbox/file_systems.hpp"
 #include "cli/diagnosis/trial/sandbox/network.hpp"
 #include "cli/diagnosis/trial/sandbox/starts.hpp"
@@ -39,7 +41,7 @@ void configure_systemd(const Setup& setup, const Order& order) {
   }
   for (const auto& name :
        words("networking NetworkManager NetworkManager-wait-online systemd-networkd systemd-networkd-wait-online "
-             "systemd-remount-fs systemd-tmpfiles-setup relevo-resmgrd relevo-membershipd")) {
+             "systemd-remount-fs systemd-tmpfiles-setup relevo-resmgrd relevo-membershipd relevo-files@")) {
     setup.clear(units + name + ".service.d");
     setup.put_file(units + name + ".service",
                    "[Unit]\nDefaultDependencies=no\n[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=true\n");
@@ -60,6 +62,16 @@ void configure_systemd(const Setup& setup, const Order& order) {
   // systemd forgets the result of an inactive unit unless another unit refers to it.
   setup.put_file(units + "relevo-trial.target.d/units.conf",
                  references + "DefaultDependencies=no\nAfter=systemd-journald.service\n");
+}
+
+/// Installs the files of a sync in the overlays, as the host would install them.
+void install_files(const Setup& setup, const Order& order) {
+  if (order.files.scope.paths.empty()) return;
+  const files::Installer installer("/run/relevo-trial-files", "/run/relevo-trial-files/saved", "trial");
+  const auto installed = files::read_disk(order.files.scope)
+                             .and_then([&](const auto& disk) { return installer.prepare(disk, order.files); })
+                             .and_then([&](const auto&) { return installer.complete(); });
+  if (!installed) setup.finish({Obstacle::no_isolation, installed.error().reason});
 }
 
 /// Every ID maps to itself, so the files keep their owners. The process loses all capabilities over the host.
@@ -98,6 +110,7 @@ void boot(const Order& order, const relevo::doctor::LocalMounts& mounts, const s
   setup.require(write_text(cgroup + "/cgroup.procs", "0") && ::unshare(CLONE_NEWCGROUP) == 0, "cgroup namespace");
   Network network(setup);
   const FileSystems files(setup, mounts, order);
+  install_files(setup, order);
   configure_systemd(setup, order);
   network.write_files(order.host_entries);
   files.apply_flags();

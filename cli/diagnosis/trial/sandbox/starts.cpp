@@ -59,21 +59,6 @@ UserMessage start_units(const Step& step) {
   return {};
 }
 
-UserMessage start_agent(const Step& step) {
-  const auto result = metadata::run({.agent = {"ocf", step.provider, step.type},
-                                     .resource = step.resource,
-                                     .action = "start",
-                                     .parameters = step.parameters,
-                                     .timeout = std::chrono::milliseconds(step.timeout_ms),
-                                     .reads_environment = false});
-  if (!result) return result.error().reason;
-  if (result->exit_code == 0) return {};
-  for (const auto& line : split(result->err, '\n'))
-    if (line.starts_with(executor::exit_reason_prefix))
-      return msg::trial::agent_failed(step.resource, line.substr(executor::exit_reason_prefix.size()));
-  return msg::trial::start_failed(step.resource);
-}
-
 bool is_any_process_busy() {
   return std::ranges::any_of(entries_of("/proc"), [](const auto& process) {
     if (parse_int(process.filename().string()).value_or(::getpid()) == ::getpid()) return false;
@@ -99,6 +84,21 @@ Outcome failure_of(const Step& step, UserMessage reason) {
 }
 
 }  // namespace
+
+UserMessage start_agent(const Step& step) {
+  const auto result = metadata::run({.agent = {"ocf", step.provider, step.type},
+                                     .resource = step.resource,
+                                     .action = "start",
+                                     .parameters = step.parameters,
+                                     .timeout = std::chrono::milliseconds(step.timeout_ms),
+                                     .reads_environment = false});
+  if (!result) return result.error().reason;
+  if (result->exit_code == 0) return {};
+  for (const auto& line : split(result->err, '\n'))
+    if (line.starts_with(executor::exit_reason_prefix))
+      return msg::trial::agent_failed(step.resource, line.substr(executor::exit_reason_prefix.size()));
+  return msg::trial::start_failed(step.resource);
+}
 
 Outcome start_resources(const Order& order) {
   const auto has_booted = [] {

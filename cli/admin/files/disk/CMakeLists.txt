@@ -1,0 +1,2 @@
+relevo_library(cli_admin_files_disk SHELL DEPS relevo_cli_diagnosis_doctor relevo_cli_plans_files relevo_cli_support relevo_common_io
+  relevo_resmgr_client relevo_resmgr_file_sync relevo_resmgr_model nlohmann_json::nlohmann_json)

@@ -1,0 +1,2 @@
+relevo_library(cli_admin_signing SHELL DEPS relevo_cli_hostd_client relevo_cli_hostd_core relevo_cli_supervisor relevo_common_io
+  relevo_resmgr_client nlohmann_json::nlohmann_json)

@@ -1,0 +1,2 @@
+relevo_library(cli_plans_files PURE DEPS relevo_cli_hostd_protocol relevo_common_base relevo_resmgr_file_sync relevo_resmgr_takeover
+  nlohmann_json::nlohmann_json PkgConfig::SODIUM)

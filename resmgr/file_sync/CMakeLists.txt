@@ -1,0 +1,2 @@
+relevo_library(resmgr_file_sync PURE DEPS relevo_common_base relevo_common_xml relevo_resmgr_cib relevo_resmgr_model
+  relevo_resmgr_scheduler relevo_resmgr_takeover nlohmann_json::nlohmann_json)
