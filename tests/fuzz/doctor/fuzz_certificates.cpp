@@ -1,4 +1,5 @@
 // Reads any bytes as a certificate in DER and in PEM, and as a configuration file that names certificates.
+#include <fmt/format.h>
 #include <sodium.h>
 
 #include <cstdlib>
@@ -22,5 +23,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const auto read = [&](const std::string& path) { return path.size() < 8 ? text : std::string(); };
   const auto list = [](const std::string& path) { return std::vector{path + "/entry"}; };
   (void)doctor::find_certificates({read, list}, {"/etc/a"}, {"/etc"});
+  const auto pair =
+      fmt::format("-----BEGIN CERTIFICATE-----{0}-----END CERTIFICATE-----PRIVATE KEY-----{0}-----END", base64);
+  for (const auto& content : {text, pair}) {
+    const auto read_pair = [&](const std::string& path) { return path == "/etc/a" ? "/pair" : content; };
+    (void)doctor::find_keyless_certificates({read_pair, list}, {"/etc/a"}, {});
+  }
   return 0;
 }

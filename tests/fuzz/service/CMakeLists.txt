@@ -1,1 +1,2 @@
 relevo_fuzz(service_protocol SOURCES fuzz_service_protocol.cpp DEPS relevo_cli_plans_service nlohmann_json::nlohmann_json)
+relevo_fuzz(file_revision SOURCES fuzz_file_revision.cpp DEPS relevo_cli_plans_files nlohmann_json::nlohmann_json)

@@ -43,6 +43,39 @@ TEST_CASE("a chain counts as its first certificate, and a bundle of authorities 
   CHECK_FALSE(read_pem_certificate(key));
 }
 
+/// Returns the paths of the keyless certificates, for a configuration that names all the files.
+std::vector<std::string> keyless_among(std::map<std::string, std::string> files) {
+  std::string configuration;
+  for (const auto& [path, text] : files) configuration += path.ends_with(".pem.key") ? "" : path + "\n";
+  files["/etc/web.conf"] = configuration;
+  const CertificateHost host{[&](const std::string& path) { return files[path]; },
+                             [](const std::string&) { return std::vector<std::string>(); }};
+  std::vector<std::string> paths;
+  for (const auto& one : find_keyless_certificates(host, {"/etc/web.conf"}, {})) paths.push_back(one.path);
+  return paths;
+}
+
+/// Returns a stand-in for the key of a certificate. Like a real one, it contains the public key.
+std::string key_of(std::string certificate, const std::string& label = "PRIVATE KEY") {
+  for (int i = 0; i < 2; ++i) certificate.replace(certificate.find("CERTIFICATE"), 11, label);
+  return certificate;
+}
+
+TEST_CASE("a server's certificate needs its own key among the files that the configuration names") {
+  using Paths = std::vector<std::string>;
+  CHECK(keyless_among({{"/s.pem", server_pem}, {"/s.key", key_of(server_pem)}}).empty());
+  CHECK(keyless_among({{"/s.pem", key_of(server_pem) + server_pem}}).empty());
+  CHECK(keyless_among({{"/s.pem", server_pem}, {"/s.pem.key", key_of(server_pem)}}).empty());
+  CHECK(keyless_among({{"/s.pem", server_pem}}) == Paths{"/s.pem"});
+  CHECK(keyless_among({{"/s.pem", server_pem}, {"/s.key", key_of(authority_pem)}}) == Paths{"/s.pem"});
+  CHECK(keyless_among({{"/s.pem", server_pem}, {"/s.key", key_of(authority_pem, "ENCRYPTED PRIVATE KEY")}}).empty());
+}
+
+TEST_CASE("an authority's certificate needs a key only if the configuration has a key without a certificate") {
+  CHECK(keyless_among({{"/ca.pem", authority_pem}, {"/s.pem", server_pem}, {"/s.key", key_of(server_pem)}}).empty());
+  CHECK(keyless_among({{"/self.pem", authority_pem}, {"/self.key", key_of(server_pem)}}).size() == 1);
+}
+
 TEST_CASE("a truncated certificate is not read") {
   const std::string text = server_pem;
   for (auto size = text.find('\n'); size < text.rfind("==\n"); ++size)

@@ -389,4 +389,30 @@ TEST_CASE("a service that needs a disabled resource is not expected to run") {
   CHECK((seen.services.size() == 1 && seen.services.at("web").nodes.empty()));
 }
 
+TEST_CASE("a target with old files and a renewal that was not deployed are defects, and edits are not") {
+  const auto shortfall_with = [](const char* active_attribute, const char* standby_report) {
+    constexpr const char* node_state = R"(<node_state id="{0}" uname="n{0}" in_ccm="true" crmd="online" join="member">
+      <transient_attributes id="{0}"><instance_attributes id="s{0}"><nvpair id="f{0}" name="#file-revisions" value="{1}"/>{2}
+      </instance_attributes></transient_attributes><lrm id="{0}"><lrm_resources><lrm_resource id="web" class="systemd" type="web">
+      <lrm_rsc_op id="web_last_0" operation="monitor" call-id="1" rc-code="{3}" op-status="0" interval="0"/>
+      </lrm_resource></lrm_resources></lrm></node_state>)";
+    const auto document = cib::Document::parse(fmt::format(
+        R"(<cib admin_epoch="0" epoch="1" num_updates="0" have-quorum="1"><configuration><crm_config>
+      <cluster_property_set id="p"><nvpair id="s" name="stonith-enabled" value="false"/>
+      <nvpair id="q" name="no-quorum-policy" value="ignore"/></cluster_property_set></crm_config>
+      <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes><resources><primitive id="web" class="systemd" type="web">
+      <meta_attributes id="m"><nvpair id="a" name="relevo-service" value="web"/>
+      <nvpair id="b" name="relevo-files" value="/etc/letsencrypt"/></meta_attributes></primitive></resources><constraints/>
+      </configuration><status>{}{}</status></cib>)",
+        fmt::format(node_state, 1, "web,b,2,0,,a", active_attribute, 0),
+        fmt::format(node_state, 2, standby_report, "", 7)));
+    return shortfall_of(observe(document.value(), forecast::Conditions::of_file(any_time)).readiness.at("web"));
+  };
+  CHECK(shortfall_with("", "web,b,2,0,,a") == Shortfall::unproven);
+  CHECK(shortfall_with("", "web,b,2,0,e,a") == Shortfall::unproven);
+  CHECK(shortfall_with("", "web,a,1,0,,") == Shortfall::defect);
+  CHECK(shortfall_with(R"(<nvpair id="r" name="relevo-renewal" value="failed"/>)", "web,b,2,0,,a") ==
+        Shortfall::defect);
+}
+
 }  // namespace relevo::notifier::notifier_test

@@ -1,0 +1,1 @@
+relevo_test(unit_files_disk SOURCES test_installer.cpp DEPS relevo_cli_admin_files_disk nlohmann_json::nlohmann_json)

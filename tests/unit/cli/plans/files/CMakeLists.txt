@@ -1,0 +1,1 @@
+relevo_test(unit_files_plan SOURCES test_revisions.cpp DEPS relevo_cli_plans_files relevo_resmgr_model nlohmann_json::nlohmann_json)

@@ -1,0 +1,1 @@
+relevo_test(unit_file_sync SOURCES test_file_sync.cpp DEPS relevo_resmgr_file_sync relevo_resmgr_unit_guard_watch)
