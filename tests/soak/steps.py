@@ -101,6 +101,15 @@ TWO_GUESTS = ("tests/guests/storage_*.py", "tests/guests/power_switch.py", "test
 STORAGE = ("tests/guests/storage.py", *TWO_GUESTS, "docs/guide/tutorial-drbd.md", "docs/guide/tutorial-nfs.md")
 GFS2 = ("tests/guests/cluster_file_systems.py", "tests/guests/gfs2_*.py", "tests/guests/shared_file.py", *TWO_GUESTS, "docs/guide/tutorial-gfs2.md",
         "membership/corosync", "resmgr/dlm_fencing")
+FILE_SYNC = ("cli/admin/files", "cli/commands/service/sync.cpp", "cli/hostd/helper/file_catch_up.*", "cli/plans/files", "resmgr/file_sync",
+             "resmgr/unit_guard", "packaging/systemd/relevo-files*")
+FILE_SYNC_SCENARIOS = {
+    "deployments": ("requests", "no_trial", "restart", "haproxy", "haproxy_everywhere", "bind"),
+    "hazards": ("reloads", "moves", "reverts", "declarations", "other_node"),
+    "nodes": ("catch_up", "new_nodes", "partition", "identical_edits", "cluster_update"),
+    "interruptions": ("renames", "flushes", "deletions", "killed_sync", "full_disk"),
+    "renewal": ("certbot",),
+}
 
 # These steps test something that most changes cannot affect. Each runs when its command or one of its inputs has changed.
 STEPS_WITH_INPUTS = [
@@ -117,6 +126,8 @@ STEPS_WITH_INPUTS = [
          inputs=("packaging/container/static-pod.yaml", "packaging/dist/make_image.py", "tests/system/containers/run", "tests/system/run/static_pod.py",
                  "tests/system/run/kubelet_hosts.py", "tests/system/run/image_hosts.py", "docs/guide/run.md")),
     Step("services.podman", "tests/system/containers/run {build} podman", BUSY_LAB, needs=("micromamba",), inputs=("tests/system/containers",)),
+    *(Step(f"files.{scenario}", f"{SYSTEM}/files/{script}.py {scenario}", BUSY_LAB,
+           inputs=(*FILE_SYNC, "tests/system/files")) for script, scenarios in FILE_SYNC_SCENARIOS.items() for scenario in scenarios),
     Step("clients.debian13", f"{SYSTEM}/clients/debian13.py", 1,
          inputs=("tests/system/clients/*debian13*", "tests/cli/differential/make_debian13", "cli/compat/pacemaker")),
     Step("install.checkout", f"{SYSTEM}/installed/readme.py checkout", 2,
@@ -131,6 +142,7 @@ STEPS_WITH_INPUTS = [
     # The two runs of an isolation differ: only the first has a slow stop. The outage covers six repair cycles of the holder.
     *(guest(f"witness_{share}", f"witness_share.py {share} --runs 2 --outage 60", 2, "tests/guests/witness_share*.py", "membership/witnessd",
             "packaging/systemd/relevo-witness*") for share in ("nfs", "smb")),
+    guest("files_power_cut", "files_power_cut.py", 1, *FILE_SYNC, "tests/guests/files_power_cut.py", "tests/system/files/key_pairs.py"),
     Step("guest.live_migration", "python3 tests/guests/live_migration.py", 1,
          inputs=("tests/guests/live_migration.py", "tests/guests/libvirt_host.py", "tests/guests/count*", "docs/guide/tutorial-vm.md",
                  "resmgr/controller/replica/migrations.*")),

@@ -1,6 +1,6 @@
 """A client that keeps sending requests to the virtual IP and to the units on every host. It asks no daemon of the cluster.
 
-As a program, it polls each ADDRESS:PORT of its arguments, and prints one line of JSON for each request.
+As a program, it takes the arguments PAUSE TIMEOUT ADDRESS:PORT..., polls each target, and prints one line of JSON for each request.
 """
 import json
 import os
@@ -30,9 +30,9 @@ class Request:
 
 
 class Client:
-    def __init__(self, namespace: str, targets: Iterable[str]) -> None:
+    def __init__(self, namespace: str, targets: Iterable[str], pause: float = 0.2, timeout: float = 2) -> None:
         self.requests: list[Request] = []
-        self.process = subprocess.Popen(["ip", "netns", "exec", namespace, sys.executable, __file__, *targets],
+        self.process = subprocess.Popen(["ip", "netns", "exec", namespace, sys.executable, __file__, str(pause), str(timeout), *targets],
                                         stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         threading.Thread(target=self.read, daemon=True).start()
 
@@ -70,21 +70,21 @@ class Client:
         return found
 
 
-def poll(target: str) -> None:
+def poll(target: str, pause: float, timeout: float) -> None:
     address, port = target.split(":")
     while True:
         sent = time.monotonic()
         try:
-            with socket.create_connection((address, int(port)), timeout=2) as connection:
+            with socket.create_connection((address, int(port)), timeout=timeout) as connection:
                 connection.sendall(b"GET / HTTP/1.0\r\n\r\n")
                 words = connection.makefile().read().partition("\n\n")[2].split()
         except OSError:
             words = []
         os.write(1, json.dumps([target, sent, time.monotonic(), words]).encode() + b"\n")
-        time.sleep(0.2)
+        time.sleep(pause)
 
 
 if __name__ == "__main__":
-    for argument in sys.argv[1:]:
-        threading.Thread(target=poll, args=(argument,), daemon=True).start()
+    for argument in sys.argv[3:]:
+        threading.Thread(target=poll, args=(argument, float(sys.argv[1]), float(sys.argv[2])), daemon=True).start()
     sys.stdin.read()  # The client ends with the test, even if the test is killed.

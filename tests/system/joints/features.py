@@ -3,7 +3,7 @@ from xml.etree import ElementTree
 
 from front_ends import execute
 from labkit import VIP
-from life import SERVICE, Feature, Life, Stages
+from life import SERVICE, SERVICE_TARGET, Feature, Life, Stages
 from package import APP, PORTS, WORKER
 
 
@@ -145,4 +145,62 @@ class CommandLine(Feature):
         life.front_end = life.command
 
 
-FEATURES: list[type[Feature]] = [HealthCheck, Everywhere, SeveralUnits, OwnSettings, Fencing, Acls, CommandLine]
+class Files(Feature):
+    """Root keeps a directory equal on the nodes with `relevo service sync`. The API cannot declare it."""
+    DIRECTORY = "/etc/joints-shop"
+
+    def __init__(self) -> None:
+        self.release = 0
+
+    def edit(self, life: Life, node: str) -> None:
+        self.release += 1
+        life.shell(f"mkdir -p {self.DIRECTORY}; echo release {self.release} > {self.DIRECTORY}/settings", node)
+
+    def before_add(self, life: Life) -> None:
+        # The service is added on the standby, which is therefore the source of the first revision.
+        if life.front_end is life.command:
+            self.edit(life, life.standby)
+            life.options["files"] = [self.DIRECTORY]
+
+    def after_add(self, life: Life) -> None:
+        if life.front_end is life.api:
+            self.edit(life, life.holder)
+            life.stage.may_restart = True
+            life.perform(life.command.service(life.holder, "update", SERVICE, {"files": [self.DIRECTORY]}))
+
+    def after_join(self, life: Life) -> None:
+        """If the units run everywhere, the new node restarts them when it has caught up."""
+        self.check(life)
+        life.wait_idle()
+
+    def before_restore(self, life: Life) -> None:
+        if life.front_end is life.api:
+            life.check(not life.api.restore(life.holder, life.backup).is_accepted, "the API cannot restore a service that has paths")
+            life.perform(execute(life.lab, life.holder, "cat > /tmp/backup.yaml; relevo apply /tmp/backup.yaml --prune --yes", stdin=life.backup))
+
+    def check(self, life: Life) -> None:
+        def read() -> list[tuple[list[str], list[tuple[str, str]]]]:
+            return [(one["files"], sorted((each["node"].split(".")[0], each["state"]) for each in one["file_revisions"]))
+                    for one in life.command.services(life.holder)]
+
+        if life.has_service:
+            expected = [([self.DIRECTORY], [(node, "current") for node in sorted(life.members)])]
+            life.check_soon(read, lambda found: found == expected, "the service has its path, and every node has the current revision", 150)
+        settings = [execute(life.lab, node, f"cat {self.DIRECTORY}/settings").text for node in life.members]
+        life.check(set(settings) == {f"release {self.release}"}, f"every node has release {self.release} of the files", settings)
+
+    def stages(self) -> Stages:
+        return [("sync", self.sync)]
+
+    def sync(self, life: Life) -> None:
+        """The units cannot reload, so they restart. If they run everywhere, the virtual IP moves to the copy that is running."""
+        life.stage.may_restart, life.stage.may_move = True, life.is_everywhere
+        self.edit(life, life.holder)
+        if (operator := life.command.operator) != "root":
+            for line in (f"relevo service sync {SERVICE} --yes", f"relevo resource meta {life.resources_of_app()[0]} relevo-files=/etc/cron.d"):
+                life.check(not execute(life.lab, life.holder, line, operator).is_accepted, f"the operator cannot run: {line}")
+        life.perform(execute(life.lab, life.holder, f"relevo service sync {SERVICE} --yes"))
+        life.check_soon(lambda: life.client.ask(SERVICE_TARGET), lambda copy: copy and copy != life.stage.serving, "a new copy serves the client")
+
+
+FEATURES: list[type[Feature]] = [HealthCheck, Everywhere, SeveralUnits, OwnSettings, Fencing, Acls, CommandLine, Files]

@@ -65,12 +65,14 @@ class Command(FrontEnd):
         words = ["relevo", "service", action, *(["--name"] if action == "add" else []), name]
         for key, value in options.items():
             option = key.replace("_", "-")
+            if isinstance(value, list) and key != "files":
+                option = option.removesuffix("s")
             if isinstance(value, bool):
                 words.append(f"--{option}" if value else f"--no-{option}")
                 continue
             is_operand = key == "node" or (key == "units" and action == "add")
             for one in value if isinstance(value, list) else [value]:
-                words += [one] if is_operand else [f"--{option.removesuffix('s') if isinstance(value, list) else option}", one]
+                words += [one] if is_operand else [f"--{option}", one]
         return execute(self.lab, node, shlex.join(words + ["--plan"] * preview), self.operator if action == "move" else "root")
 
     def services(self, node: str, user: str = "root") -> Any:

@@ -31,7 +31,8 @@ def nothing_moves_unexpectedly(life: Life) -> None:
         if is_present and node not in holding:
             gained.append(node)
         (holding.add if is_present else holding.discard)(node)
-    life.check(holders == [life.holder] and gained == [life.holder] * (life.holder != stage.source),
+    is_expected = len(holders) == 1 if stage.may_move else holders == [life.holder] and gained == [life.holder] * (life.holder != stage.source)
+    life.check(is_expected,
                f"the virtual IP was on {stage.source}, and is on {life.holder} without another move", f"moves to {gained}, now on {holders}")
     if stage.serving and life.holder == stage.source and not stage.may_restart:
         copies = life.client.copies(SERVICE_TARGET, stage.began)
@@ -80,6 +81,9 @@ def nodes_are_the_present_ones(life: Life) -> None:
 
 def front_ends_show_the_service(life: Life) -> None:
     expected = [(SERVICE, "running", f"{life.holder}.example.com", life.is_everywhere, [f"{unit}.service" for unit in life.units], [VIP])]
+    # After a restart or a package upgrade, a unit can answer before the cluster has recorded that it runs.
+    life.check_soon(lambda: [one["state"] for one in life.command.services(life.holder)], lambda states: "degraded" not in states,
+                    "the service is not degraded")
     listed, _ = life.check_soon(lambda: (life.command.services(life.holder), life.api.services(life.standby)),
                                 lambda lists: lists[0] == lists[1], "the command and the API list the same services", 10)
     found = [(one["name"], one["state"], one["node"], one["everywhere"], [unit["name"] for unit in one["units"]], one["addresses"])

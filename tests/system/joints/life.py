@@ -32,6 +32,9 @@ class Feature:
     def after_add(self, life: "Life") -> None:
         """Configures what needs the service."""
 
+    def before_restore(self, life: "Life") -> None:
+        """Does what the front end needs to restore the backup."""
+
     def after_join(self, life: "Life") -> None:
         """Does what the manual asks for after a node has been replaced."""
 
@@ -53,6 +56,7 @@ class Stage:
     began: float = field(default_factory=time.monotonic)
     output: str = ""  # everything that the front end has told the administrator
     may_restart: bool = False
+    may_move: bool = False
     lost_node: str = ""
     ends_life: bool = False  # set while an error would leave nothing for the later stages to work on
 

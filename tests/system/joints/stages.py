@@ -88,6 +88,8 @@ def remove(life: Life) -> None:
 
 
 def restore(life: Life) -> None:
+    for feature in life.features:
+        feature.before_restore(life)
     life.perform(life.front_end.restore(life.holder, life.backup))
     life.has_service, life.is_everywhere = True, bool(life.options.get("everywhere"))
 

@@ -12,9 +12,10 @@ ACTIVE, STANDBY = NODES = ("nodo1", "nodo2")
 
 
 @contextlib.contextmanager
-def pair() -> Iterator[Lab]:
+def pair(hosts: int = 2) -> Iterator[Lab]:
+    """Creates a cluster of two nodes. Further hosts stay outside it."""
     need_program("systemctl", "systemd")
-    with Lab(2, bare=True, systemd=True) as lab:
+    with Lab(hosts, bare=True, systemd=True) as lab:
         lines = shell(lab, ACTIVE, f"relevo vip add {VIP}").splitlines()
         shell(lab, STANDBY, next(line for line in lines if line.startswith("relevo vip join")))
         wait_idle(lab, ACTIVE)
