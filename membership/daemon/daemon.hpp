@@ -178,6 +178,7 @@ class Daemon {
   unsigned writing_ = 0;                ///< writes of that file that are under way
   std::optional<UserMessage> stop_when_written_;            ///< why: what this node says last must not be kept back
   UserMessage aside_;                                       ///< why this node left the cluster and does not come back
+  bool is_removal_unsaved_ = false;  ///< this node was removed, but cluster.conf still lists it
   std::map<LinkId, std::optional<io::EchoSocket>> echoes_;  ///< made when first wanted; none: not possible here
   std::map<LinkId, std::unique_ptr<io::Readable>> echo_waits_;  ///< wake the daemon for echo replies during a watch
   Outbox outbox_;

@@ -197,7 +197,8 @@ void Daemon::on_reload_event(const stack::ReloadEvent& event) {
   // Removed: with the old file it could decide something after a restart, together with others that were removed.
   if (!leave.text.empty()) {
     setup_.config_text = leave.text;
-    write_file([] {});
+    is_removal_unsaved_ = true;
+    write_file([this] { is_removal_unsaved_ = !file_trouble_.empty(); });
   }
   // Not now: a step is being performed.
   loop_.post([this, words = leave.words] { stand_aside(words); });

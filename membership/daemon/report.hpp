@@ -25,7 +25,7 @@ struct ShellFacts {
   UserMessage arbiter_trouble;     ///< why there is no connection with the arbiter; empty = not known, or there is one
   bool has_arbiter_token = false;  ///< without it none is tried
   bool lost_quorum_in_ring = false;  ///< quorum was held and then lost in the current Totem ring
-  bool has_left = false;           ///< the daemon has left the cluster, and only reports why
+  bool has_left = false;           ///< the daemon has left the cluster, and cluster.conf shows if it was removed
   bool restart_needed = false;     ///< a reloaded option is not in effect yet
 };
 

@@ -30,7 +30,7 @@ ShellFacts Daemon::shell_facts() const {
   for (const auto& [link, socket] : sockets_) facts.dropped[link.value] = socket->dropped();
   facts.arbiter_trouble = arbiter_.trouble();
   facts.lost_quorum_in_ring = lost_quorum_in_ == stack_->status().ring;
-  facts.has_left = !aside_.empty();
+  facts.has_left = !aside_.empty() && !is_removal_unsaved_;
   facts.restart_needed = restart_needed_;
   facts.has_arbiter_token = arbiter_.has_token();
   return facts;

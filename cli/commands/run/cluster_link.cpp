@@ -46,7 +46,11 @@ View ClusterLink::read_running() {
   on_members_.clear();
   read_layout(view);
   auto ring = supervisor::ask_ring_summary(root_, request_timeout);
-  if (ring && ring->has_left) view.daemons = View::Daemons::excluded;
+  if (ring && ring->has_left) {
+    view.daemons = View::Daemons::excluded;
+    // Only cluster.conf tells whether the node was removed, and it may have changed during the request.
+    read_layout(view);
+  }
   if (!ring || ring->has_left || !refresh_session()) return view;
   view.daemons = View::Daemons::running;
   view.members = std::move(ring->members);

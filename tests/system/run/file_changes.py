@@ -9,11 +9,12 @@ import sys
 import time
 from collections.abc import Mapping, Sequence
 
-from labkit import VIP, Lab, Ownership, expect, main, wait_until
+from labkit import BIN, VIP, Lab, Ownership, expect, main, wait_until
 from releases import Programs
 from run_command import CONTAINER, FILE, IN_EFFECT, SECOND, Host, hosts_of, start_all, wait_for_first_quorum
 
 ADDRESS = f"{VIP}/16"
+SLOW_DISK = ["env", f"LD_PRELOAD={BIN}/../tests/libslow_sync.so", "SLOW_SYNC_MS=300"]
 
 
 def write_nodes(hosts: Sequence[Host], nodes: Mapping[str, object], *addresses: object, **settings: object) -> None:
@@ -85,10 +86,10 @@ def many_nodes() -> None:
 
 
 def removed_dc() -> None:
-    """The file removes the running DC, which then stays out."""
+    """The file removes the running DC, which then stays out. Its disk is slow, so it leaves before its cluster.conf says so."""
     with hosts_of(2) as (lab, (first, second)):
         first.write((1, 2), ADDRESS)
-        first.start()
+        first.start([*CONTAINER, *SLOW_DISK])
         lab.wait_owner("nodo1")
         second.write((1, 2), ADDRESS)
         second.start()
@@ -99,6 +100,7 @@ def removed_dc() -> None:
         lab.wait_owner("nodo2")
         second.stop()
         time.sleep(6)  # one of two nodes would start its addresses alone by now
+        expect("starts again" not in first.log.read_text().partition("was removed")[2], "the removed node does not start again")
         expect(not lab.owners(), "the removed node does not take the address")
 
 
