@@ -51,9 +51,14 @@ class Installation:
 
     def kill(self, calls: str, number: int) -> bool:
         """Starts again from release 1. Returns False if the installation has ended before that call."""
-        shell(self.lab, STANDBY, f"""{STOP_HOSTD}; rm -rf {SAVED_FILES}; cd /; find {STATE} -mindepth 1 -delete; tar -xf /var/tmp/before.tar
-            systemctl start relevo-hostd""")
-        return not sync_with_kill(self.lab, calls, number, "--overwrite").is_accepted
+        for _ in range(20):
+            shell(self.lab, STANDBY, f"""{STOP_HOSTD}; rm -rf {SAVED_FILES}; cd /; find {STATE} -mindepth 1 -delete; tar -xf /var/tmp/before.tar
+                systemctl start relevo-hostd""")
+            is_killed = not sync_with_kill(self.lab, calls, number, "--overwrite").is_accepted
+            # A periodic check can complete the installation before relevo-hostd stops, and leave nothing for the start to do.
+            if "renameat(" not in shell(self.lab, STANDBY, "cat /tmp/trace").partition("killed by SIGKILL")[2]:
+                return is_killed
+        raise AssertionError("relevo-hostd has completed the installation after each kill")
 
     def is_mixed(self) -> bool:
         on_disk = KeyPair(*(shell(self.lab, STANDBY, f"cat {path}") + "\n" for path in (CERTIFICATE, KEY)))
