@@ -18,7 +18,7 @@ struct Lineage {
   std::uint64_t number = 0;  ///< one more than the highest number of its parents; two revisions can have the same
   Strings ancestors{};       ///< the IDs of the latest ones, with the newest first
 
-  /// Returns whether this revision is `other`, or is known to descend from it. That is true if `other` is no revision.
+  /// Returns whether this revision is `other` or is known to descend from it. Always true if `other` has an empty ID.
   [[nodiscard]] bool includes(const Lineage& other) const;
   bool operator==(const Lineage&) const = default;
 };

@@ -22,7 +22,7 @@ struct LocalFileSettings {
   std::vector<std::string> patterns{};
   std::vector<std::string> synced_paths{};  ///< from relevo-files
 
-  /// Returns how to make a file equal on all nodes. `by_hand` applies to a resource that is no part of a service.
+  /// Returns how to make a file equal on all nodes. `by_hand` is the advice for a resource outside a service.
   [[nodiscard]] UserMessage remedy(const std::vector<std::string>& paths, const MessageCode<1>& by_hand) const {
     const auto is_synced = [&](const std::string& path) {
       return std::ranges::any_of(synced_paths, [&](const auto& one) { return is_at_or_below(path, one); });

@@ -61,11 +61,11 @@ def missing_program(lab):
 def failed_monitor(lab):
     owner = lab.wait_one_owner()
     lab.sh(owner, "ip", "addr", "del", f"{VIP}/16", "dev", "eth0")
-    wait_until("the failure and the new start are told", lambda: {("monitor", "7"), ("start", "0")} <= {(one[5], one[6]) for one in lines(lab, owner, "resource")}, 30)
+    wait_until("the agent receives alerts for the failure and the restart", lambda: {("monitor", "7"), ("start", "0")} <= {(one[5], one[6]) for one in lines(lab, owner, "resource")}, 30)
     told = sorted(lines(lab, owner, "resource"), key=lambda one: int(one[1]))  # the agents run at the same time
-    expect(told[0][3:] == [owner, "VIP", "monitor", "7", "not running"], f"a monitor that fails is told where it ran: {told}")
+    expect(told[0][3:] == [owner, "VIP", "monitor", "7", "not running"], f"the first alert reports the failed monitor and its node: {told}")
     expect({one[0] for one in told} == {"hacluster"}, "the program runs as hacluster")
-    expect(all(not lines(lab, node, "resource") for node in lab.nodes() if node != owner), "and the others do not tell it")
+    expect(all(not lines(lab, node, "resource") for node in lab.nodes() if node != owner), "the other nodes send no resource alert")
 
 
 def attribute(lab):

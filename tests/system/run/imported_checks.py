@@ -49,7 +49,7 @@ def test() -> None:
         hosts[0].wait_for_check_results(2)
         lab.wait_owner("nodo1")
         call = wait_until("the script has run", lambda: hosts[0].shell("head -n 1 /tmp/calls").strip(), 60)
-        expect(call == "nobody 1 [a b] [$HOME]", f"the script runs as the same user and with the same arguments as under keepalived: {call}")
+        expect(call == "nobody 1 [a b] [$HOME]", f"the script runs as its script_user, with the arguments that keepalived passes: {call}")
         hosts[0].shell("rm /tmp/healthy")
         lab.wait_owner("nodo2")
         hosts[0].shell("touch /tmp/healthy")

@@ -61,7 +61,7 @@ Status check_replaceable(const std::string& path) {
   return {};
 }
 
-/// Opens a staging directory. Whoever can write to its parent could have replaced it.
+/// Opens a staging directory. Checks its owner and mode, because a user who can write to the parent could replace it.
 Result<io::Fd> open_staging_directory(const std::string& path, mode_t mode = 0) {
   auto directory = open_directory(parent_of(path), mode == 0 ? 0 : 0755).and_then([&](const io::Fd&) {
     return open_directory(path, mode);

@@ -67,7 +67,7 @@ TEST_CASE("a missing or empty source and an owner without a name are refused") {
                    msg::file_sync::owner_unnamed));
 }
 
-TEST_CASE("a new directory and a path that the revision does not cover are no edits") {
+TEST_CASE("a new directory or a path outside the revision does not count as an edit") {
   const auto own = child_of({}, app_with({{"/etc/app/a", file_with("1")}}));
   auto disk = own.files;
   disk.scope.paths.emplace_back("/etc/other");
