@@ -36,6 +36,8 @@ relevo_program(agent_relevo_tracker SOURCES ${tracker_sources} DEPS relevo_agent
 set_target_properties(agent_relevo_tracker PROPERTIES OUTPUT_NAME tracker RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/ocf/resource.d/relevo)
 
 configure_file(ocf/resource.d/pacemaker/controld ${CMAKE_BINARY_DIR}/ocf/resource.d/pacemaker/controld COPYONLY)
+configure_file(ocf/resource.d/relevo/mirror-mount ${CMAKE_BINARY_DIR}/ocf/resource.d/relevo/mirror-mount COPYONLY)
+configure_file(fallback/ocf-shellfuncs ${CMAKE_BINARY_DIR}/ocf/fallback/lib/linbit/ocf-shellfuncs COPYONLY)
 
 # These scripts run only if /usr/lib/ocf has no agent of the same name.
 foreach(type attribute ping)

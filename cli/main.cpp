@@ -9,6 +9,7 @@
 
 #include "cli/admin/alerts/notifier_run.hpp"
 #include "cli/admin/cluster/dlm_stop.hpp"
+#include "cli/commands/service/mirror.hpp"
 #include "cli/diagnosis/report/report.hpp"
 #include "cli/commands/api/api.hpp"
 #include "cli/commands/apply/apply.hpp"
@@ -175,7 +176,7 @@ CommandTable vip_commands() {
 
 CommandTable service_commands() {
   auto table = service_command::commands();
-  for (const auto& more : {service_command::lifecycle_commands(), CommandTable{service_command::sync_command(), service_command::logs_command()}, service_command::guard_commands()})
+  for (const auto& more : {service_command::lifecycle_commands(), CommandTable{service_command::sync_command(), service_command::recover_command(), service_command::logs_command()}, service_command::guard_commands()})
     table.insert(table.end(), more.begin(), more.end());
   return table;
 }
@@ -185,6 +186,7 @@ int run_host_operation(const Arguments& args) {
   for (const auto add : {cluster_admin::add_dlm_handler, doctor::add_handlers, fencing::add_handlers,
                          report_command::add_handlers, service_command::add_handlers, service_command::add_log_handler,
                          service_command::add_file_handlers,
+                         service_command::add_mirror_handlers,
                          update::add_handlers, vip::add_handlers, witness_admin::add_handlers})
     add(handlers);
   return hostd::client::perform_from_input(handlers, args.words().front());
@@ -274,6 +276,7 @@ CommandTable verbs() {
   for (auto& command : update::unit_commands()) table.push_back(std::move(command));
   table.push_back(drill::sandbox_command());
   table.push_back(service_command::files_command());
+  table.push_back(service_command::mirror_order_command());
   table.push_back(alert_admin::notifier_command());
   for (const auto& name : field_names())
     table.push_back({name, "", [name](const Args& args) { return run_as(name, args); }});

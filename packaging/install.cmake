@@ -9,6 +9,8 @@ install(TARGETS agent_heartbeat_IPaddr2 agent_heartbeat_Dummy RUNTIME DESTINATIO
 install(TARGETS agent_pacemaker_Dummy RUNTIME DESTINATION lib/relevo/ocf/resource.d/pacemaker)
 install(PROGRAMS ${CMAKE_SOURCE_DIR}/agents/ocf/resource.d/pacemaker/controld DESTINATION lib/relevo/ocf/resource.d/pacemaker)
 install(TARGETS agent_relevo_healthcheck agent_relevo_tracker RUNTIME DESTINATION lib/relevo/ocf/resource.d/relevo)
+install(PROGRAMS ${CMAKE_SOURCE_DIR}/agents/ocf/resource.d/relevo/mirror-mount DESTINATION lib/relevo/ocf/resource.d/relevo)
+install(FILES ${CMAKE_SOURCE_DIR}/agents/fallback/ocf-shellfuncs DESTINATION lib/relevo/ocf/fallback/lib/linbit)
 install(TARGETS hook_hetzner hook_digitalocean RUNTIME DESTINATION lib/relevo/ocf/hooks)
 install(PROGRAMS ${CMAKE_SOURCE_DIR}/agents/hooks/aws DESTINATION lib/relevo/ocf/hooks)
 # The controld agent and the package relevo-compat add this directory to the search path of the loader.

@@ -28,6 +28,7 @@ struct SummaryEntry {
   bool is_service = true;
   std::vector<std::string> members{};  ///< the resources that neither the name nor the addresses reveal
   std::string revisions{};             ///< of the declared files
+  std::string mirror{};  ///< the state of its copies, if they are both current
 };
 
 /// The entries so far, and the primitives that they cover.
@@ -147,6 +148,7 @@ void add_entry(SummaryEntry entry, const status::ClusterView& cluster, const std
     problems.push_back("Note: " + entry.local_data->finding().text());
   }
   if (!entry.revisions.empty()) readiness += "; files: " + entry.revisions;
+  if (!entry.mirror.empty()) readiness += "; mirror: " + entry.mirror;
   add_comparison_notes(entry, failover, problems);
   if (is_unmanaged) problems.emplace_back("It is unmanaged or in maintenance, so the cluster does not recover it.");
   add_failures(entry, cluster, summary.checks, problems);
@@ -258,6 +260,8 @@ StatusSummary summarize_services(const cib::Document& document, const status::Cl
     const bool is_serving = one.state == "running" || one.state == "degraded";
     SummaryEntry entry{one.service.definition.name, one.state_text(), is_serving ? one.node : "", one.stopped_resource};
     entry.local_data = one.local_data;
+    // Any other state is a warning of the status.
+    if (one.mirror && one.mirror->is_redundant()) entry.mirror = one.mirror->summary().text();
     entry.revisions = file_sync::revisions_text(one.revisions);
     entry.resources.insert(one.service.primitives.begin(), one.service.primitives.end());
     for (const auto& address : addresses)

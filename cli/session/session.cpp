@@ -2,6 +2,7 @@
 #include "cli/session/session.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <ctime>
 
 #include <fmt/format.h>
@@ -27,6 +28,7 @@
 #include "resmgr/cib/offline/file_change.hpp"
 #include "resmgr/explain/fencing_exemptions.hpp"
 #include "resmgr/explain/offline_nodes.hpp"
+#include "resmgr/forecast/mirror_check.hpp"
 #include "resmgr/status/conditions.hpp"
 #include "resmgr/status/plan_text.hpp"
 
@@ -165,6 +167,11 @@ cib::GuardedChange Session::prepare(cib::Edit edit, const std::string& client) c
 
 Status Session::write(const cib::Change& change) {
   if (!client_) return write_file(change);
+  // DRBD's handlers know its state better than the CIB does, and writes can be blocked until they return.
+  if (forecast::has_service_mirror(document_) && std::getenv("DRBD_RESOURCE") == nullptr &&
+      !cib::has_notice(document_, cib::safe_mode_notice))
+    if (auto allowed = forecast::check_mirrors_after(document_, conditions(), change.operations); !allowed)
+      return allowed;
   warn_about_stranding(*this, change.operations);
   const auto version = client_->apply(change, has_timeout_ ? std::chrono::minutes(0) : longest_fence_wait);
   if (!version) return pass(version.error());
@@ -214,8 +221,10 @@ Status Session::set_transient(const std::string& node, const std::string& name, 
                               std::chrono::milliseconds delay, bool is_private) {
   if (!client_ && is_private) return fail(ErrorKind::unsupported, msg::pacemaker_tool::private_attribute_in_file());
   if (!client_) return set_transient_in_file(node, name, value);
-  if (name == "standby" && parse_bool(value.value_or("")).value_or(false))
+  if (name == "standby" && parse_bool(value.value_or("")).value_or(false)) {
+    if (auto allowed = forecast::check_mirrors_without(document_, io::local_now(), {node}); !allowed) return allowed;
     warn_about_stranding(*this, {}, {{forecast::EventKind::standby, node}});
+  }
   return client_->update_attribute({node, name, value, delay, is_private});
 }
 

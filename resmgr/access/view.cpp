@@ -15,6 +15,7 @@
 #include "resmgr/model/comparison_attributes.hpp"
 #include "resmgr/model/file_sync_attributes.hpp"
 #include "resmgr/model/instance_name.hpp"
+#include "resmgr/model/mirror_attributes.hpp"
 #include "resmgr/model/secret.hpp"
 #include "resmgr/model/takeover_attribute.hpp"
 #include "resmgr/temporary/record.hpp"
@@ -123,7 +124,8 @@ void mask_status(const cib::Document& document, const cib::Document& view, const
                          file_sync::visible_reports(view, xml::attribute_or(found.node(), "value")));
     else if (hides_parameters &&
              (name == model::takeover_attribute || name == cib::unit_notice || name == model::comparison_attribute ||
-              name == model::certificate_alert_attribute || name == model::renewal_alert_attribute))
+              name == model::certificate_alert_attribute || name == model::renewal_alert_attribute ||
+ name == model::mirror_states_attribute || name == model::mirror_alert_attribute))
       found.parent().remove_child(found.node());
   }
 }

@@ -35,6 +35,7 @@ using executor::RunToken;
 
 executor::CoreOptions core_options(const AgentRunnerOptions& options, const AgentEnvironment& environment) {
   executor::CoreOptions core{options.node_name, options.node_id, options.environment};
+  core.agent_root = io::installation().agents;
   core.limits = {.runs = descriptor_budget().agents, .starts_per_tick = 8};
   core.batches_addresses = options.batches_addresses && has_batchable_defaults(environment);
   for (auto& [name, value] : executor::host_variables(options.root.prefix, io::installation().links))

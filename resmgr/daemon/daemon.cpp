@@ -21,6 +21,7 @@
 #include "resmgr/cib/properties.hpp"
 #include "resmgr/daemon/acl_marker.hpp"
 #include "resmgr/daemon/actives_file.hpp"
+#include "resmgr/daemon/mirror_watch.hpp"
 #include "resmgr/daemon/unit_keeper.hpp"
 #include "resmgr/model/run_standing.hpp"
 #include "resmgr/model/address_agent.hpp"
@@ -110,6 +111,7 @@ void Daemon::start() {
     log::write(Level::error, keys.error().reason);
   load_reported_reset();
   make_unit_keeper();
+  mirrors_ = std::make_unique<MirrorWatch>(loop_, controller_, [this](controller::Input one) { feed(std::move(one)); });
   take_over(started);
   feed(std::move(started));
   alerts_.on_errors_changed([this](const UserMessage& errors) { feed(controller::AlertTrouble{errors}); });
@@ -266,6 +268,7 @@ void Daemon::perform(controller::Output& output) {
   update_waiting_starts(output);
   if (output.drop_addresses && leases_) (*leases_)->drop_addresses();
   if (units_) units_->observe(output.change_number, had_quorum_, node_name_);
+  if (mirrors_) mirrors_->observe(output.change_number, node_name_);
   for (const auto& command : output.commands) perform(command);
   if (claims_)
     for (const auto& claim : output.claims) claims_->announce_claim(claim);

@@ -41,6 +41,7 @@
 
 namespace relevo::resmgr {
 
+class MirrorWatch;
 class UnitKeeper;
 
 class Daemon {
@@ -138,6 +139,7 @@ class Daemon {
   std::unique_ptr<CrashRecorder> crashes_;
   std::unique_ptr<AgentRunner> runner_;
   std::unique_ptr<UnitKeeper> units_;  ///< null on a host without systemd
+  std::unique_ptr<MirrorWatch> mirrors_;
   AlertRunner alerts_;
   NotifierRunner notifiers_{loop_, root_, controller_, alerts_};
   RollbackRunner rollback_{loop_, controller_, [this](controller::Input input) { feed(std::move(input)); },

@@ -16,6 +16,7 @@
 #include "resmgr/cib/notices.hpp"
 #include "resmgr/cib/unit_notices.hpp"
 #include "resmgr/model/instance_name.hpp"
+#include "resmgr/unit_guard/host/mount_assertions.hpp"
 #include "resmgr/unit_guard/watch/manual_copies.hpp"
 
 namespace relevo::resmgr {
@@ -141,6 +142,9 @@ void UnitKeeper::update_guards() {
       // Without quorum, the other nodes may have a newer configuration that needs the guard.
       [job, verifies = !has_verified_, releases = has_quorum_] {
         job->failures = unit_guard::install_guards(job->required.guards, verifies);
+        for (const auto& [directory, units] : job->required.mounts)
+          if (const auto done = unit_guard::assert_mount(units, directory); !done)
+            job->failures.emplace(units.front().front(), done.error().reason);
         if (releases) job->failures.merge(unit_guard::release_unused_guards(job->required));
         job->installed = unit_guard::installed_guards();
       },

@@ -5,12 +5,14 @@
 
 #include "common/base/text.hpp"
 #include "common/message/codes/doctor.hpp"
+#include "common/message/codes/mirror.hpp"
 #include "resmgr/doctor/areas.hpp"
 #include "resmgr/doctor/boot_activation.hpp"
 #include "resmgr/doctor/dlm.hpp"
 #include "resmgr/doctor/drbd_config.hpp"
 #include "resmgr/doctor/tool_search.hpp"
 #include "resmgr/model/agent_class.hpp"
+#include "resmgr/model/storage_agents.hpp"
 #include "resmgr/model/unit_name.hpp"
 #include "resmgr/takeover/dependencies.hpp"
 #include "resmgr/takeover/dlm_resources.hpp"
@@ -26,7 +28,7 @@ std::optional<StorageKind> storage_kind(const scheduler::Resource& resource) {
   if (agent_class.uses_systemd) return StorageKind::unit;
   if (!agent_class.follows_ocf_api) return std::nullopt;
   if (resource.type == "drbd") return StorageKind::drbd;
-  if (resource.type == "Filesystem") return StorageKind::file_system;
+  if (model::is_mount_agent(resource.type)) return StorageKind::file_system;
   if (resource.type == "LVM" || resource.type == "LVM-activate") return StorageKind::volume_group;
   return std::nullopt;
 }
@@ -63,6 +65,10 @@ void check_drbd(const HostView& host, const StorageResource& resource, Problems&
       add("storage.drbd", true, text::handler_missing(handler, name, search.missing_program),
           text::fix_drbd_handlers());
   }
+  // Only `resource-and-stonith` blocks the writes until the handler has succeeded.
+  if (places_constraint && settings->fencing == "resource-and-stonith" &&
+      settings->handlers.at("fence-peer").find("--dc-timeout") == std::string::npos)
+    add("storage.drbd", false, msg::mirror::handler_gives_up(name), msg::mirror::fix_handler_timeouts());
   const auto has = [&](const char* handler) { return settings->handlers.contains(handler); };
   if (settings->fencing == "dont-care") {
     // DRBD 9's own quorum prevents a split-brain too.
@@ -197,9 +203,11 @@ std::vector<StorageProblem> check_handlers_under_pacemaker(const HostView& host,
 void judge_storage(const Hosts& hosts, const scheduler::ClusterState& cluster, Findings& out) {
   for (const auto& [name, host] : hosts) {
     if (host.storage) {
-      for (const auto& one : *host.storage)
-        out.push_back(
-            {one.check, one.is_failure ? Grade::fail : Grade::warn, name, one.resource, one.evidence, one.remedy});
+      for (const auto& one : *host.storage) {
+        // A warning would change the exit status for a cluster that an earlier release has passed.
+        const auto lesser = one.evidence.is(msg::mirror::handler_gives_up) ? Grade::pass : Grade::warn;
+        out.push_back({one.check, one.is_failure ? Grade::fail : lesser, name, one.resource, one.evidence, one.remedy});
+      }
       continue;
     }
     // A host with an earlier release reports no storage facts. That matters only if it has something to check.

@@ -153,6 +153,7 @@ struct CoreOptions {
   std::map<std::string, std::string> environment;  ///< given to every agent
   RunLimits limits{};
   bool batches_addresses = false;  ///< the shell can perform a Spawn with `is_batched`, which no limit applies to
+  std::string agent_root{};        ///< the OCF root directory of Relevo's own agents
 };
 
 /// What a fence agent says of itself. As it stands here it is one that said nothing, and may know everything.

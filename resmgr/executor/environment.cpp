@@ -48,6 +48,9 @@ std::map<std::string, std::string> agent_environment(const Operation& op, const 
                                          {"PCMK_debug", "0"},
                                          {"PCMK_quorum_type", "corosync"}};
   for (const auto& [name, value] : options.environment) env[name] = value;
+  // DRBD's agent needs a few shell functions of the package resource-agents, on which its own package does not depend.
+  if (op.provider == "linbit" && !options.agent_root.empty())
+    env.try_emplace("OCF_FUNCTIONS_DIR", options.agent_root + "/fallback/lib/linbit");
   env["OCF_RA_VERSION_MAJOR"] = "1";
   env["OCF_RA_VERSION_MINOR"] = "1";
   env["OCF_EXIT_REASON_PREFIX"] = exit_reason_prefix;

@@ -12,6 +12,7 @@
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/edit.hpp"
 #include "resmgr/explain/remedy_steps.hpp"
+#include "resmgr/model/mirror_attributes.hpp"
 
 namespace relevo::explain {
 namespace {
@@ -211,7 +212,7 @@ class ObstacleCollector {
       const auto meaning = location_meaning(location, node);
       if (meaning.empty()) continue;
       auto obstacle = constraint_obstacle(location.id, with_relation(meaning, location.resource));
-      if (location.id.starts_with("drbd-fence-by-handler-")) {
+      if (location.id.starts_with(model::drbd_constraint_prefix)) {
         obstacle.cause = refusal::drbd_fencing(obstacle.cause);
         obstacle.command.clear();
       }

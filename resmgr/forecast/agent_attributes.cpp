@@ -9,6 +9,7 @@
 #include "resmgr/forecast/attribute_readers.hpp"
 #include "resmgr/forecast/status_writer.hpp"
 #include "resmgr/model/instance_name.hpp"
+#include "resmgr/model/storage_agents.hpp"
 #include "resmgr/model/vip_score.hpp"
 
 namespace relevo::forecast {
@@ -73,10 +74,10 @@ std::vector<WrittenAttribute> written_by(std::string_view provider, std::string_
 
 /// A systemd unit is not in this list, because its commands can call attrd_updater.
 bool writes_no_attribute(const scheduler::PlannedResource& resource) {
-  constexpr std::array<std::string_view, 6> types{"IPaddr2", "IPaddr", "Route", "Filesystem", "Dummy", "healthcheck"};
+  constexpr std::array<std::string_view, 5> types{"IPaddr2", "IPaddr", "Route", "Dummy", "healthcheck"};
   const bool is_packaged =
       resource.provider == "heartbeat" || resource.provider == "pacemaker" || resource.provider == "relevo";
-  return model::is_fence_class(resource.standard) || (is_packaged && std::ranges::count(types, resource.type) > 0);
+  return model::is_fence_class(resource.standard) || (is_packaged && (model::is_mount_agent(resource.type) || std::ranges::count(types, resource.type) > 0));
 }
 
 std::set<std::string> attributes_of_known_agents(const scheduler::ClusterState& cluster) {

@@ -8,6 +8,7 @@
 #include "common/message/codes/fencing.hpp"
 #include "common/message/codes/forecast.hpp"
 #include "common/message/codes/local_data.hpp"
+#include "common/message/codes/mirror.hpp"
 #include "common/message/codes/planner.hpp"
 #include "common/message/codes/readiness.hpp"
 #include "common/message/codes/run_advice.hpp"
@@ -20,6 +21,7 @@
 #include "resmgr/takeover/comparison_findings.hpp"
 #include "resmgr/takeover/dependencies.hpp"
 #include "resmgr/takeover/local_data.hpp"
+#include "resmgr/takeover/mirrors.hpp"
 #include "resmgr/takeover/published_checks.hpp"
 
 namespace relevo::forecast {
@@ -71,6 +73,7 @@ class Assessment {
         dependencies_(cluster),
         checks_(cluster),
         comparison_(comparison),
+        mirrors_(takeover::mirrors(cluster)),
         distrusted_(fencer::distrusted_devices(document)) {}
 
   [[nodiscard]] Answers answers_for(NodeIndex lost, const Forecast& outcome,
@@ -100,6 +103,8 @@ class Assessment {
         const auto id = cluster_.resources[needed].id;
         answer.reason = answer.verdict == Verdict::blocked ? msg::takeover::prerequisite_blocked(id)
                                                            : msg::forecast::prerequisite_unchecked(id);
+        // The state of a mirror changes by itself, so its dependents show it too.
+        if (const auto& cause = answers.at(needed).reason; cause.is(msg::mirror::not_ready)) answer.reason = cause;
         if (answer.verdict == Verdict::blocked) break;
       }
     }
@@ -160,6 +165,20 @@ class Assessment {
     return {};
   }
 
+  /// DRBD's agent offers a copy for promotion even if it has its data only through the node that would be lost.
+  void judge_mirror(Readiness& answer) const {
+    const auto mirror = std::ranges::find(mirrors_, answer.resource, &takeover::Mirror::resource);
+    if (mirror == mirrors_.end()) return;
+    if (!mirror->is_reported()) {
+      if (answer.verdict != Verdict::ready) return;
+      answer.verdict = Verdict::unchecked;
+      answer.reason = msg::mirror::not_reported();
+    } else if (answer.target.empty() ? !mirror->is_redundant() : !mirror->is_replicated_on(answer.target)) {
+      answer.verdict = Verdict::blocked;
+      answer.reason = msg::mirror::not_ready(mirror->summary());
+    }
+  }
+
   [[nodiscard]] Readiness answer_for(NodeIndex lost, const Forecast& outcome, ResourceIndex index,
                                      const Serving& serving) const {
     const auto& resource = cluster_.resources[index];
@@ -181,6 +200,7 @@ class Assessment {
       answer.verdict = judgment.verdict;
       answer.reason = is_run_cluster_ ? with_run_advice(judgment.reason, answer) : std::move(judgment.reason);
     }
+    judge_mirror(answer);
     // The resource would start, but some clients would not be served.
     for (const auto& one : comparison_)
       if (answer.verdict == Verdict::ready && one.is_warning && one.node == answer.target && concerns(one, answer)) {
@@ -196,6 +216,7 @@ class Assessment {
   takeover::Dependencies dependencies_;
   takeover::PublishedChecks checks_;
   const takeover::ComparisonFindings& comparison_;
+  std::vector<takeover::Mirror> mirrors_;
   std::vector<fencer::DeviceUse> distrusted_;
 };
 

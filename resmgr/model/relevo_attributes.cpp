@@ -30,6 +30,8 @@ const AttributeRow* find_attribute_row(AttributeKind kind, std::string_view name
       {meta, "relevo-files", root},  // Only root itself may change it: see file_sync::check_unprivileged_change().
       {meta, "relevo-kill-after", own_object},
       {meta, "relevo-local-files", own_object},
+      {meta, "relevo-mirror", root},             // `relevo service` changes the disks of what has this mark.
+      {meta, "relevo-mirror-conversion", root},  // It names the node whose data becomes the mirror's.
       {meta, "relevo-moving", own_object},
       {meta, "relevo-parallel-addresses", own_object},
       {meta, "relevo-secret-*", own_object},            // A value decrypts only for its resource and parameter.
@@ -55,6 +57,7 @@ const AttributeRow* find_attribute_row(AttributeKind kind, std::string_view name
       {node, "relevo-apart", own_object},
       {node, "relevo-certificates", own_object},
       {node, "relevo-disk", own_object},
+      {node, "relevo-mirror-problem", own_object},
       {node, "relevo-renewal", own_object},
       {node, "relevo-repeating-plan", own_object},
       {node, "relevo-unit-states", own_object},
@@ -83,6 +86,7 @@ const AttributeRow* find_attribute_row(AttributeKind kind, std::string_view name
       {node, "#erased-history", other_resources},
       {node, "#erased-unfencing", other_resources},
       {node, "#file-revisions", other_resources},
+      {node, "#mirror-states", other_resources},
       {node, "#node-unfenced", other_resources},
       {node, "#revoked-unfencing", other_resources},
       {node, "#storage-in-doubt", other_resources},

@@ -286,6 +286,10 @@ Result<ClusterView> build(const cib::Document& document, const resmgr::Snapshot&
   cluster.watchdogs = cib::node_watchdogs(document);
   for (auto& warning : cib::watchdog_state_warnings(document)) cluster.warnings.push_back(std::move(warning));
   for (const auto& one : takeover::local_data(facts)) cluster.local_data[one.service] = one.paths;
+  cluster.mirrors = takeover::mirrors(facts);
+  for (const auto& one : cluster.mirrors)
+    if (auto warning = one.warning(); !warning.empty()) cluster.warnings.push_back(std::move(warning));
+  for (auto& warning : takeover::conversion_warnings(facts)) cluster.warnings.push_back(std::move(warning));
   for (const auto& one : file_sync::declarations(document))
     cluster.file_revisions[one.service] = file_sync::node_revisions(facts, one);
   for (auto& warning : file_sync::revision_warnings(document, facts)) cluster.warnings.push_back(std::move(warning));

@@ -16,6 +16,7 @@
 #include "resmgr/file_sync/reports.hpp"
 #include "resmgr/status/pacemaker/cluster_status.hpp"
 #include "resmgr/status/pacemaker/status_line.hpp"
+#include "resmgr/takeover/mirrors.hpp"
 
 namespace relevo::status {
 
@@ -56,6 +57,7 @@ struct ClusterView : ClusterStatus {
   /// What the comparison of the nodes has found. These never count as warnings either.
   std::vector<UserMessage> comparison_notes;
   std::map<std::string, std::vector<file_sync::NodeRevision>> file_revisions;  ///< by service
+  std::vector<takeover::Mirror> mirrors;
 };
 
 /// Reads a CIB. `snapshot` adds who leads and whether the partition is quorate; for a file it may be empty.

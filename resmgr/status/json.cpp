@@ -97,6 +97,7 @@ std::string to_json(const ClusterView& cluster, const std::vector<forecast::Read
   if (!cluster.local_data.empty()) out["local_data"] = cluster.local_data;
   if (!cluster.comparison_notes.empty()) out["comparison_notes"] = texts_of(cluster.comparison_notes);
   for (const auto& [service, nodes] : cluster.file_revisions) out["file_revisions"][service] = file_sync::to_json(nodes);
+  for (const auto& one : cluster.mirrors) out["mirrors"].push_back(takeover::to_json(one));
   if (failover != nullptr) out["failover"] = list_of(*failover, readiness);
   return out.dump(2);
 }

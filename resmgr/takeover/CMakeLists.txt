@@ -1,2 +1,2 @@
 relevo_library(resmgr_takeover PURE DEPS relevo_common_base relevo_common_config relevo_resmgr_cib relevo_resmgr_model
-  relevo_resmgr_history relevo_resmgr_scheduler)
+  relevo_resmgr_history relevo_resmgr_scheduler nlohmann_json::nlohmann_json)

@@ -1,6 +1,7 @@
 // Writes and reads the text of a guard. Source: systemd.unit(5).
 #include "resmgr/unit_guard/guard.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -77,6 +78,11 @@ std::optional<Guard> parse_guard(std::string_view text) {
     }
   }
   return guard.main.empty() || guard.units.empty() ? std::nullopt : std::optional(guard);
+}
+
+bool can_assert_mount(std::string_view directory) {
+  return directory.starts_with('/') &&
+         std::ranges::all_of(directory, [](char c) { return c > ' ' && c < '\x7f' && c != '%' && c != '\\'; });
 }
 
 void add_guards(Guards& guards, const std::vector<std::string>& members, const std::string& files_unit) {

@@ -48,10 +48,15 @@ using Guards = std::map<std::string, Guard>;
 /// Reads the file of a guard. Returns nothing if the text names no main unit.
 [[nodiscard]] std::optional<Guard> parse_guard(std::string_view text);
 
+/// Returns whether a unit file can name the directory without any escape.
+[[nodiscard]] bool can_assert_mount(std::string_view directory);
+
 /// What the configuration requires of each node.
 struct Requirements {
   Guards guards{};
   std::set<std::string> plain_units{};  ///< the units of resources that must have no guard
+  /// The members of the units that need a mount, by its directory. See host/mount_assertions.hpp.
+  std::map<std::string, std::vector<std::vector<std::string>>> mounts{};
   bool operator==(const Requirements&) const = default;
 };
 /// Adds the guards of one resource. Its main unit is the first member.

@@ -31,6 +31,7 @@ class Contents(NamedTuple):
     last_commands: str = ""
     kernel_options: str = "audit=0"
     dependent_packages: str = ""  # These depend on a package that relevo-compat provides, so they are installed with it.
+    relevo_packages: tuple[str, ...] = RELEVO_PACKAGES
 
 
 WATCHDOG_DRIVERS = Contents("guests", "i6300esb lpc_ich iTCO_wdt softdog")
@@ -39,6 +40,12 @@ STORAGE_SERVERS = Contents("guests/storage", "drbd dm_mod nfsd nfs autofs4",
                            # Init scripts and generators make each reload of systemd take many seconds.
                            """rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*
                            systemctl disable logd lvm2-monitor nfs-blkmap fstrim.timer tgt""")
+MIRRORED_DATABASES = Contents("guests/mirror", "drbd i6300esb autofs4", "udev e2fsprogs drbd-utils postgresql mariadb-server",
+                              """rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*
+                              systemctl disable fstrim.timer postgresql mariadb
+                              # The tests use these tools. DRBD's handlers do not search this directory.
+                              cd /usr/lib/relevo/compat; ln -s $PWD/pcs $PWD/crm_mon $PWD/crm_resource /usr/local/bin""",
+                              relevo_packages=("relevo", "relevo-hostd"))
 TRIAL_STARTS = Contents("guests/trial", "overlay veth loop", "udev nginx socat e2fsprogs",
                         "rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*; systemctl disable nginx")
 CLUSTER_FILE_SYSTEMS = Contents("guests/cluster-file-systems", "dlm gfs2 ocfs2 ocfs2_stack_user configfs dm_mod i6300esb autofs4",
@@ -89,8 +96,9 @@ class Image:
                 self.build_disk()
 
     def package_files(self) -> list[Path]:
-        files = [path for name in RELEVO_PACKAGES for suffix in (self.architecture, "all") for path in self.packages.glob(f"{name}_*_{suffix}.deb")]
-        assert len(files) == len(RELEVO_PACKAGES), f"{self.packages} lacks the packages of Relevo. Run 'make deb' or 'make dist'"
+        names = self.contents.relevo_packages
+        files = [path for name in names for suffix in (self.architecture, "all") for path in self.packages.glob(f"{name}_*_{suffix}.deb")]
+        assert len(files) == len(names), f"{self.packages} lacks the packages of Relevo. Run 'make deb' or 'make dist'"
         return files
 
     def build_base(self) -> None:

@@ -91,3 +91,19 @@ class SectorWriter(Writer):
         self.on_client("qemu-img", "dd", "-f", "raw", f"bs={64 * LINE_SIZE}", f"count={count // 64 + 1}", f"if={self.url}", f"of={self.copy}",
                        limit=180)
         return self.copy.read_text(encoding="ascii", errors="replace")
+
+
+class SqlWriter(Writer):
+    """Commits each line as a row. `client` is the command of psql or mariadb, up to the statement."""
+
+    def __init__(self, lab: Lab, name: str, client: list[str], work: Path) -> None:
+        super().__init__(lab, name, work)
+        self.client = client
+
+    def write(self, number: int) -> None:
+        # A commit whose answer was lost is repeated, so a number can appear twice.
+        self.on_client(*self.client, f"INSERT INTO numbers VALUES ({number})")
+
+    def read(self, count: int) -> str:
+        stored = {int(word) for word in self.on_client(*self.client, "SELECT number FROM numbers", limit=120).split()}
+        return "".join(line(number if number in stored else -1) for number in range(count))

@@ -1,4 +1,4 @@
-"""Creates the storage services in a cluster of two guests. DRBD and NFS come from their tutorials."""
+"""Creates the storage services in a cluster of two guests. DRBD and NFS come from the manual."""
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from typing import NamedTuple
@@ -102,7 +102,7 @@ class Stack(NamedTuple):
 
 
 STACKS = {
-    "drbd": Stack("web", "tutorial-drbd.md", create_drbd),
+    "drbd": Stack("web", "drbd.md", create_drbd),
     "nfs": Stack("nfs", "tutorial-nfs.md", create_nfs),
     "iscsi": Stack("iscsi", None, create_iscsi),
 }

@@ -98,7 +98,10 @@ GUEST_TOOLS = ("qemu-system-x86_64", "/usr/lib/qemu/virtiofsd", "busybox", "cpio
 TOOLCHAIN = ("CMakePresets.json", "packaging/cmake/RelevoDependencies.cmake", "packaging/cmake/RelevoToolchain.cmake")
 PACKAGES = ("packaging/dist", "packaging/debian", ":!packaging/debian/changelog", "packaging/rpm", "packaging/setup-host", "packaging/stage_packages.sh")
 TWO_GUESTS = ("tests/guests/storage_*.py", "tests/guests/power_switch.py", "tests/guests/fence_guest", "tests/guests/tutorial.py")
-STORAGE = ("tests/guests/storage.py", *TWO_GUESTS, "docs/guide/tutorial-drbd.md", "docs/guide/tutorial-nfs.md")
+STORAGE = ("tests/guests/storage.py", *TWO_GUESTS, "docs/guide/drbd.md", "docs/guide/tutorial-nfs.md")
+MIRROR = ("tests/guests/mirror*.py", *TWO_GUESTS, "docs/guide/tutorial-drbd.md", "agents/fallback/ocf-shellfuncs", "agents/ocf/resource.d/relevo/mirror-mount",
+          "cli/admin/mirror", "cli/plans/mirror", "cli/plans/service/mirror_*", "cli/plans/service/recovery.*", "resmgr/daemon/mirror_watch.*",
+          "resmgr/takeover/mirrors.*")
 GFS2 = ("tests/guests/cluster_file_systems.py", "tests/guests/gfs2_*.py", "tests/guests/shared_file.py", *TWO_GUESTS, "docs/guide/tutorial-gfs2.md",
         "membership/corosync", "resmgr/dlm_fencing")
 FILE_SYNC = ("cli/admin/files", "cli/commands/service/sync.cpp", "cli/hostd/helper/file_catch_up.*", "cli/plans/files", "resmgr/file_sync",
@@ -138,6 +141,8 @@ STEPS_WITH_INPUTS = [
     guest("storage", "storage.py", 2, *STORAGE),
     # With this token timeout, DRBD notices a lost peer before the cluster does. guest.storage covers the other services and faults.
     guest("storage_long_token", "storage.py --token 30000 --stacks drbd --only active_loses_power passive_loses_power cluster_link_cut", 2, *STORAGE),
+    *(guest(f"mirror_{database}", f"mirror.py {database}", 2, *MIRROR) for database in ("postgresql", "mariadb")),
+    *(guest(f"mirror_conversion_{node}", f"mirror_conversion.py {node}", 2, *MIRROR) for node in ("node1", "node2")),
     *(guest(f"gfs2_{group}", f"cluster_file_systems.py --only {group}", 2, *GFS2) for group in ("faults", "operations", "variants")),
     # The two runs of an isolation differ: only the first has a slow stop. The outage covers six repair cycles of the holder.
     *(guest(f"witness_{share}", f"witness_share.py {share} --runs 2 --outage 60", 2, "tests/guests/witness_share*.py", "membership/witnessd",

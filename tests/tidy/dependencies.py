@@ -180,7 +180,9 @@ MAY_INCLUDE: dict[str, list[str]] = {
                    "cli/plans/service", "resmgr/assignment/hook", "resmgr/executor/fence_agent.hpp", "resmgr/executor/outcome.hpp"],
     "cli/plans/fencing": [*SCHEDULER, "resmgr/edit", "resmgr/doctor", "resmgr/explain", "resmgr/forecast"],
     "cli/plans/service": [*SCHEDULER, "resmgr/edit", "resmgr/edit/vip", "resmgr/forecast", "resmgr/procedure", "resmgr/takeover",
-                    "resmgr/doctor", "resmgr/unit_guard", "resmgr/temporary", "resmgr/file_sync", "cli/hostd/protocol"],
+                    "resmgr/doctor", "resmgr/unit_guard", "resmgr/temporary", "resmgr/file_sync", "cli/hostd/protocol", "cli/plans/mirror"],
+    "cli/plans/mirror": [*PURE_COMMON, "resmgr/model", "resmgr/takeover", "cli/hostd/protocol"],
+    "cli/admin/mirror": [*SHARED, "cli/admin/signing", "cli/plans/mirror"],
     "cli/plans/files": [*PURE_COMMON, "resmgr/file_sync", "resmgr/takeover", "cli/hostd/protocol"],
     "cli/admin/signing": [*SERVICES, "cli/supervisor", "cli/hostd/protocol", "cli/hostd/client", "cli/hostd/core/identity.hpp"],
     "cli/admin/files/disk": [*SERVICES, "cli/support", "cli/diagnosis/doctor", "cli/plans/files"],
@@ -191,7 +193,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
                                     "cli/admin/files/disk"],
     "cli/diagnosis/trial": [*SERVICES, "cli/support", "cli/diagnosis/doctor", "cli/hostd/client", "cli/diagnosis/trial/plan", "cli/diagnosis/trial/sandbox"],
     "cli/plans/run": [*MODEL, "resmgr/edit", "resmgr/edit/vip", "resmgr/manifest", "cli/hostd/protocol"],
-    "cli/plans/update": [*SCHEDULER, "resmgr/forecast", "cli/hostd/protocol"],
+    "cli/plans/update": [*SCHEDULER, "resmgr/forecast", "resmgr/takeover", "cli/hostd/protocol"],
     "cli/diagnosis/report/content": MODEL,
     "cli/diagnosis/report": [*SERVICES, "cli/support", "cli/session", "cli/diagnosis/doctor", "cli/hostd/protocol", "cli/hostd/client",
                            "cli/diagnosis/report/content"],
@@ -214,7 +216,7 @@ MAY_INCLUDE: dict[str, list[str]] = {
     "cli/commands/run": [*SHARED, "cli/plans/run", "membership/seal",  # checks key files
                          "agents/tracker"],  # knows which checks need no program
     "cli/commands/secret": SHARED,
-    "cli/commands/service": [*SHARED, "cli/admin/files", "cli/admin/signing"],
+    "cli/commands/service": [*SHARED, "cli/admin/files", "cli/admin/mirror", "cli/admin/signing"],
     "cli/commands/update": [*SHARED, "cli/plans/update", "cli/admin/signing", "cli/hostd/core"],
     "cli/commands/vip": SHARED,
     "cli/compat/corosync": [*SHARED, "cli/compat/tool"],

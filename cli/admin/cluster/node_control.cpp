@@ -62,6 +62,8 @@ int control_this_node(const NodeRequest& request) {
       return start_this_node(root, request);
     case NodeAction::stop:
       if (!request.force && stop_costs_quorum(request.root)) return refuse_quorum_loss(root);
+      if (const auto kept = request.force ? Status{} : check_mirrors_can_stop(request.root); !kept)
+        return print_error(kept.error());
       if (!request.force && stop_causes_reset(request.root)) return print_error(Error(msg::hosts::stop_resets_node()));
       if (const auto released = request.force ? Status{} : release_lockspaces(root); !released)
         return print_error(released.error());
@@ -154,6 +156,8 @@ int control_nodes(const NodeRequest& request) {
     if (!valid) return hostd::client::print_errors(valid.error());
     if (stops_nodes(request.action) && !request.force && stop_costs_quorum(request.root, *names))
       return refuse_quorum_loss(root);
+    if (stops_nodes(request.action) && !request.force)
+      if (const auto kept = check_mirrors_can_stop(request.root, *names); !kept) return print_error(kept.error());
     if (request.action == NodeAction::stop) warn_about_stop(request.root, *names);
   }
   if (request.action == NodeAction::status) return show_clusters(root, *names);

@@ -18,6 +18,7 @@
 #include "resmgr/cib/watchdog.hpp"
 #include "resmgr/cib/withdrawal.hpp"
 #include "resmgr/forecast/forecast.hpp"
+#include "resmgr/forecast/mirror_check.hpp"
 #include "resmgr/history/resource_state.hpp"
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
@@ -90,6 +91,14 @@ bool stop_causes_reset(const std::string& prefix) {
   };
   return std::ranges::any_of(cib::node_watchdogs(session->document()), is_armed) &&
          std::ranges::any_of(session->snapshot().private_attributes, needs_withdrawal);
+}
+
+Status check_mirrors_can_stop(const std::string& prefix, std::vector<std::string> nodes) {
+  if (!supervisor::resmgr_answers(io::find_root(prefix))) return {};
+  const auto session = session::Session::open_for_tool(prefix, "", 5s);
+  if (!session || cib::has_notice(session->document(), cib::safe_mode_notice)) return {};
+  if (nodes.empty()) nodes.push_back(session->snapshot().local_node);
+  return forecast::check_mirrors_without(session->document(), io::local_now(), nodes);
 }
 
 void warn_about_stop(const std::string& prefix, std::vector<std::string> nodes) {

@@ -4,6 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "common/base/result.hpp"
+
 namespace relevo::cli::cluster_admin {
 
 /// Returns whether stopping `nodes` would cause that loss. No `nodes` means this node. `prefix` is the value of --root.
@@ -16,6 +18,9 @@ namespace relevo::cli::cluster_admin {
 /// Returns whether stopping this node would leave its watchdog armed. That happens if it runs unmanaged resources, and
 /// its promise cannot be withdrawn: no other node is online to store that, or the membership daemon is too old.
 [[nodiscard]] bool stop_causes_reset(const std::string& prefix);
+
+/// Fails if one of `nodes` has the only current copy of a service's mirror. No `nodes` means this node.
+Status check_mirrors_can_stop(const std::string& prefix, std::vector<std::string> nodes = {});
 
 /// Warns about each of `nodes` that would leave unmanaged resources running, and would be fenced when they are managed
 /// again. Also warns about each virtual IP that would get no traffic on its next node. No `nodes` means this node.

@@ -16,6 +16,7 @@
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
+#include "resmgr/model/storage_agents.hpp"
 #include "resmgr/scheduler/input/evaluated.hpp"
 
 namespace relevo::cli::witness_admin {
@@ -44,7 +45,7 @@ Status check_not_mounted_by_resource(const std::string& path, const cib::Documen
   for (const auto& primitive : edit::primitives_in(document.section("resources"))) {
     const auto type = cib::ResourceView(primitive).type();
     std::vector<std::string> directories;
-    if (type == "Filesystem") directories = scheduler::possible_parameters(primitive, "directory");
+    if (model::is_mount_agent(type)) directories = scheduler::possible_parameters(primitive, "directory");
     if (type.ends_with(".mount"))
       directories.emplace_back(
           trim(run_tool("systemd-escape", {"--unescape", "--path", "--", std::string(type, 0, type.size() - 6)})

@@ -8,6 +8,7 @@
 #include "resmgr/cib/resource_view.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/forecast/forecast.hpp"
+#include "resmgr/forecast/mirror_check.hpp"
 #include "resmgr/forecast/simulated_event.hpp"
 
 namespace relevo::cli::drill {
@@ -218,6 +219,7 @@ Result<Plan> make_plan(const cib::Document& document, const resmgr::Snapshot& sn
   Plan plan(conditions);
   plan.constraints = {request.resource, drill_id};
   if (auto found = find_source(*resource, *view, plan); !found) return pass(found.error());
+  if (auto kept = forecast::check_mirrors_without(document, now, {plan.source}); !kept) return pass(kept.error());
   if (request.to == plan.source) return fail(msg::drill::already_there(request.resource, request.to));
   if (auto allowed = check_kind(request.kind, *view, plan, snapshot.local_node); !allowed) return pass(allowed.error());
   if (auto chosen = choose_target(document, *view, request, now, plan); !chosen) return pass(chosen.error());

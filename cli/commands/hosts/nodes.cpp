@@ -37,6 +37,7 @@
 #include "common/message/codes/sbd_command.hpp"
 #include "common/message/codes/witness_command.hpp"
 #include "resmgr/doctor/fence_race.hpp"
+#include "resmgr/forecast/mirror_check.hpp"
 
 namespace relevo::cli::hosts {
 namespace {
@@ -83,7 +84,17 @@ Status check_nothing_is_forgotten(const std::string& prefix, const std::string& 
     return fail(msg::hosts::removal_leaves_resources(name, join(left, ", ")));
   // A cluster can consist of the membership daemons alone.
   const auto session = session::Session::open_for_tool(prefix, "");
-  return session ? session::check_node_can_be_removed(*session, name) : Status{};
+  if (!session) return {};
+  return forecast::check_mirrors_without(session->document(), io::local_now(), {name}).and_then([&] {
+    return session::check_node_can_be_removed(*session, name);
+  });
+}
+
+/// Fails if a mirror allows no further node.
+Status check_room_for_node(const io::Root& root) {
+  const auto session = session::Session::open_for_tool(root.prefix, "");
+  if (!session) return {};
+  return forecast::check_room_for_node(session->document(), io::local_now(), configured_nodes(root).value_or(Args()).size() + 1);
 }
 
 /// Lets the busier of two remaining nodes win a fence race, as `relevo fencing setup` does. Warns if that fails.
@@ -182,6 +193,7 @@ int add(const Arguments& args) {
   if (!text && text.error().kind == ErrorKind::exists)
     return hostd::client::print_errors({msg::hosts::node_exists_remove_first(name), ErrorKind::exists});
   if (!text) return hostd::client::print_errors(text.error());
+  if (const auto room = is_replacement ? Status() : check_room_for_node(root); !room) return print_error(room.error());
   auto witness = witness_admin::read_state(root);
   if (witness && !is_replacement) {
     // Without the witness, a lone node would have one vote of three.

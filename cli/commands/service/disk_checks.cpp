@@ -40,6 +40,12 @@ std::string superblock_tag(const std::string& device, const std::string& tag) {
 
 }  // namespace
 
+bool has_files_below_mount(const std::string& directory) {
+  // The unmount affects only the new namespace.
+  const auto* script = R"(umount --lazy -- "$1" 2>/dev/null; [ ! -d "$1" ] || find "$1/" -mindepth 1 -print -quit)";
+  return run_tool("unshare", {"--mount", "sh", "-c", script, "sh", directory}) != "";
+}
+
 void check_disk(const service::FileSystem& wanted, const service::FileSystem& mounted, service::NodeReport& report) {
   auto& problems = report.problems;
   std::error_code ignored;

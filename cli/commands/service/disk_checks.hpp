@@ -10,4 +10,7 @@ namespace relevo::cli::service_command {
 /// `mounted` is what the service has mounted on this node now, or is empty.
 void check_disk(const service::FileSystem& wanted, const service::FileSystem& mounted, service::NodeReport& report);
 
+/// Returns whether the directory has entries of its own, which a mount may hide.
+[[nodiscard]] bool has_files_below_mount(const std::string& directory);
+
 }  // namespace relevo::cli::service_command

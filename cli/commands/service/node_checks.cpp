@@ -21,11 +21,13 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/mirror_setup.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/net/tcp_probe.hpp"
 #include "common/systemd/client.hpp"
 #include "resmgr/doctor/areas.hpp"
 #include "resmgr/metadata/resource_agents.hpp"
+#include "resmgr/unit_guard/host/mount_assertions.hpp"
 #include "resmgr/unit_guard/host/systemctl.hpp"
 
 namespace relevo::cli::service_command {
@@ -94,7 +96,7 @@ void add_takeover_findings(const io::Root& root, const LocalPart& part, service:
     report.images.insert(resource.images.begin(), resource.images.end());
     // The unit is about to be disabled.
     resource.unit_warning = {};
-    if (id == part.service.file_system_id && !std::exchange(resource.agent_error, {}).empty())
+    if (id == part.service.file_system_id && !part.service.definition.mirror && !std::exchange(resource.agent_error, {}).empty())
       report.problems.push_back(msg::service::agent_missing());
   }
   relevo::doctor::Findings findings;
@@ -150,6 +152,21 @@ Status add_start_problems(const LocalPart& part, service::NodeReport& report) {
   return {};
 }
 
+/// A package can have created an empty database below the mount point of an earlier or a removed file system.
+void add_mount_assertions(const LocalPart& part, bool is_forced, service::NodeReport& report) {
+  const auto directory_of = [](const service::Service& one) {
+    return one.definition.file_system.value_or(service::FileSystem()).directory;
+  };
+  const auto before = directory_of(part.previous), after = directory_of(part.service);
+  for (const auto& unit : part.service.definition.units) {
+    const auto asserted = report.asserted_mounts[unit] = unit_guard::asserted_mount(unit);
+    if (!asserted.empty() && asserted != after && !service::is_listed(part.previous.definition.units, unit))
+      report.problems.push_back(mount_assertion_note(unit));
+  }
+  if (!before.empty() && after.empty() && !is_forced && has_files_below_mount(before))
+    report.problems.push_back(msg::mirror_setup::hidden_files(before));
+}
+
 std::optional<takeover::Listeners> listeners_of(const LocalPart& part) {
   if (!part.includes(part.service.unit_id)) return std::nullopt;
   return doctor::find_listeners(part.checks, part.virtual_addresses, doctor::Clock::now() + 10s);
@@ -176,12 +193,14 @@ Result<service::NodeReport> check_node(const io::Root& root, const service::Node
   // The checks may open sockets themselves, so the sockets are listed first.
   report.listeners = listeners_of(*part);
   add_takeover_findings(root, *part, report);
+  add_mount_assertions(*part, order.request.force, report);
   if (wanted.file_system) {
     // Even a node that may not run the service must not mount its disk.
     const bool is_mounted_by_cluster = std::ranges::any_of(
         part->checks, [&](const auto& one) { return one.id == part->service.file_system_id && one.is_active; });
     const auto mounted = is_mounted_by_cluster ? part->previous.definition.file_system : std::nullopt;
-    if (part->includes(part->service.file_system_id) || io::file_exists(wanted.file_system->device))
+    // The device of a mirror cannot be opened on the standby node.
+    if (!wanted.mirror && (part->includes(part->service.file_system_id) || io::file_exists(wanted.file_system->device)))
       check_disk(*wanted.file_system, mounted.value_or(service::FileSystem()), report);
     report.data_owners =
         doctor::find_data_owners(root, part->checks, wanted.file_system->directory, doctor::Clock::now() + 20s);

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "cli/commands/service/unit_control.hpp"
 #include "cli/supervisor/release_guards.hpp"
 #include "cli/supervisor/running.hpp"
 #include "cli/support/exit_codes.hpp"
@@ -44,6 +45,7 @@ int override_guard(const Arguments& args) {
       "--end'.",
       *main);
   print_warning(msg::unit_guard::override_hazard(*main));
+  if (const auto note = mount_assertion_note(*main); !note.empty()) print_warning(note);
   return exit_ok;
 }
 

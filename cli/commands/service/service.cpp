@@ -8,6 +8,7 @@
 #include "cli/admin/files/first_copy.hpp"
 #include "cli/admin/files/local_files.hpp"
 #include "cli/admin/files/publication.hpp"
+#include "cli/admin/mirror/access.hpp"
 #include "cli/commands/service/node_checks.hpp"
 #include "cli/commands/service/unit_control.hpp"
 #include "cli/diagnosis/doctor/local.hpp"
@@ -22,6 +23,7 @@
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_update.hpp"
 #include "resmgr/client/protocol.hpp"
+#include "resmgr/unit_guard/host/mount_assertions.hpp"
 
 namespace relevo::cli::service_command {
 namespace {
@@ -32,8 +34,8 @@ std::vector<Option> service_options(bool is_update) {
   for (const auto& one : service::request_options())
     if (one.is_in_command(is_update)) options.push_back({one.synopsis, one.help, "", one.is_list()});
   options.push_back({"--plan", "Check the nodes, and preview the change without applying it"});
-  if (!is_update)
-    options.push_back({"--yes", "Continue without a question if the service has data that does not move"});
+  options.push_back({"--yes", is_update ? "Format the disk of --mirror without a question"
+                                        : "Continue without a question about data that does not move, or about the disk of --mirror"});
   return options;
 }
 
@@ -60,9 +62,13 @@ int configure(const Arguments& args, service::Request request) {
   if (!session) return print_error(session.error());
   if (!request.files.empty())
     if (const auto allowed = files::require_root(); !allowed) return print_error(allowed.error());
+  auto environment = files::copy_functions(requested_mode(args), request.force);
+  if (!request.mirror.empty()) {
+    if (const auto allowed = mirror::require_root(); !allowed) return print_error(allowed.error());
+    environment.mirror = std::make_shared<service::MirrorAccess>(mirror::access_from(session->snapshot().local_node, args.has("yes")));
+  }
   return cluster_admin::update_service(*session, request.service, request, requested_mode(args),
-                                       !is_update && !args.has("yes"),
-                                       files::copy_functions(requested_mode(args), request.force));
+                                       !is_update && !args.has("yes"), std::move(environment));
 }
 
 int add(const Arguments& args) { return configure(args, {.units = args.words()}); }
@@ -124,7 +130,8 @@ Result<service::NodeReport> perform(const service::NodeRequest& order) {
   for (const auto& unit : order.units) {
     Status done;
     if (action == NodeAction::prepare) done = prepare_units(unit.members, unit.copy);
-    if (action == NodeAction::restore) done = restore_units(unit.members, unit.enabled, unit.active);
+    if (action == NodeAction::restore) done = restore_units(unit);
+    if (action == NodeAction::assert_mount) done = unit_guard::assert_mount({unit.members}, unit.mount_point);
     if (action == NodeAction::inspect) done = await_guards(unit.members);
     if (!done) report->problems.push_back(done.error().reason);
   }
@@ -157,6 +164,7 @@ CommandTable commands() {
                 "  relevo service add nginx --vip 192.168.1.20 --http /\n"
                 "  relevo service add nginx --vip 192.168.1.20 --files /etc/nginx --files /etc/letsencrypt\n"
                 "  relevo service add haproxy --vip 192.168.1.20 --everywhere\n"
+                "  relevo service add postgresql --vip 192.168.1.22 --mirror /dev/sdb --directory /var/lib/postgresql\n"
                 "  relevo service add smbd --vip 192.168.1.21 --device /dev/sdb1 --directory /srv/share --fstype xfs",
                 service_options(false))),
       Command("update", "Change a service while it runs", update,
@@ -166,6 +174,8 @@ CommandTable commands() {
                     "--unit, --vip, --check, --files and --local-files can be repeated, and replace the whole list.\n"
                     "The value 'none' clears --http, --tcp, --check, --gateway, --device, --files, --local-files or a "
                     "timeout.\n"
+                    "For a service that has a mirror, --mirror initializes a disk that was replaced.\n"
+                    "'--mirror none' gives up a conversion that was interrupted.\n"
                     "Without options, the command reads the members and timeouts of the units again.\n\n"
                     "Examples:\n"
                     "  relevo service update nginx --http /health --add-vip 2001:db8::20\n"

@@ -4,9 +4,12 @@
 #include <algorithm>
 
 #include "cli/support/process.hpp"
+#include "common/base/text.hpp"
+#include "common/message/codes/mirror_setup.hpp"
 #include "common/message/codes/unit_guard.hpp"
 #include "resmgr/model/service_units.hpp"
 #include "resmgr/unit_guard/host/guard_files.hpp"
+#include "resmgr/unit_guard/host/mount_assertions.hpp"
 #include "resmgr/unit_guard/host/systemctl.hpp"
 
 namespace relevo::cli::service_command {
@@ -68,18 +71,19 @@ Status prepare_units(const std::vector<std::string>& members, service::RunningCo
   return {};
 }
 
-Status restore_units(const std::vector<std::string>& members, const std::vector<std::string>& enabled,
-                     const std::vector<std::string>& active) {
+Status restore_units(const service::NodeUnit& unit) {
+  const auto& members = unit.members;
   // The resource manager disables the units when it releases their guards, so that must come first.
   (void)await_release(members.front());
   for (const auto& [target, guard] : guards_of(members.front())) {
     if (!guard.is_retired) return fail(msg::unit_guard::kept_until_stop(target));
     if (auto deleted = unit_guard::delete_guard(target); !deleted) return deleted;
   }
+  if (auto asserted = unit_guard::assert_mount({members}, unit.mount_point); !asserted) return asserted;
   (void)systemctl({"reset-failed"}, members);
   auto ordered = members;
   std::ranges::stable_partition(ordered, model::is_trigger_unit);
-  for (const auto& [verb, selected] : {std::pair("enable", &enabled), std::pair("start", &active)})
+  for (const auto& [verb, selected] : {std::pair("enable", &unit.enabled), std::pair("start", &unit.active)})
     for (const auto& member : ordered)
       if (std::ranges::count(*selected, member) != 0)
         if (const auto done = systemctl({verb}, {member}); !done) return pass(done.error());
@@ -102,7 +106,14 @@ std::vector<UserMessage> await_release(const std::string& main) {
   for (const auto& [target, guard] : guards_of(main))
     warnings.push_back(guard.is_retired ? msg::unit_guard::kept_for_boot(target, unit_guard::guard_path(target))
                                         : msg::unit_guard::kept_until_stop(target));
+  if (auto note = mount_assertion_note(main); !note.empty()) warnings.push_back(std::move(note));
   return warnings;
+}
+
+UserMessage mount_assertion_note(const std::string& main) {
+  const auto directory = unit_guard::asserted_mount(main);
+  if (directory.empty()) return {};
+  return msg::mirror_setup::assertion_stays(main, directory, join(unit_guard::assertion_paths(directory), ", "));
 }
 
 }  // namespace relevo::cli::service_command

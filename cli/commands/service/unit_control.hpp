@@ -19,12 +19,13 @@ Result<service::UnitSet> local_unit_set(const std::string& unit, const std::vect
 Status prepare_units(const std::vector<std::string>& members, service::RunningCopy copy);
 /// Removes the guards of the members, which the configuration must no longer list. Then enables and starts those
 /// members that were enabled and running.
-Status restore_units(const std::vector<std::string>& members, const std::vector<std::string>& enabled,
-                     const std::vector<std::string>& active);
+Status restore_units(const service::NodeUnit& unit);
 
 /// Waits until the resource manager has installed the guards of the members.
 Status await_guards(const std::vector<std::string>& members);
 /// Waits until the resource manager has released the guards of a main unit. Returns a warning for each that remains.
 [[nodiscard]] std::vector<UserMessage> await_release(const std::string& main);
+/// Returns why the unit cannot start without a mount, or an empty message if it can.
+[[nodiscard]] UserMessage mount_assertion_note(const std::string& main);
 
 }  // namespace relevo::cli::service_command

@@ -34,6 +34,7 @@
 #include "resmgr/edit/resource_settings.hpp"
 #include "resmgr/edit/update.hpp"
 #include "resmgr/events/log/undo.hpp"
+#include "resmgr/forecast/mirror_check.hpp"
 #include "resmgr/forecast/simulated_event.hpp"
 #include "resmgr/metadata/catalogue.hpp"
 #include "resmgr/metadata/services.hpp"
@@ -409,6 +410,8 @@ tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& wanted, 
   if (const auto errors = duration_errors(request, *change); !errors.empty())
     return tl::unexpected(rejection_of(errors));
   if (request.action == "bring") planned.equivalent_command = join_messages(change->info, " && ").text();
+  if (const auto kept = forecast::check_mirrors_after(document, context.conditions, change->operations); !kept)
+    return pass(Error(kept.error().reason, ErrorKind::invalid));
   auto applied = cib::apply_within_limits(document, {change->operations, "", "", "", context.conditions.now.at});
   if (!applied) return pass(applied.error());
   planned.after = std::move(applied->document);

@@ -216,6 +216,9 @@ class Operations {
   Operation<json, json> change_files = add({{"service-files"}, child, relayed, 20min});
   Operation<Nothing, CatchUpLog> catch_up_files = add({{"catch-up-files"}, child, internal, 30min, quiet});
 
+  // `relevo service --mirror`. cli/plans/mirror/protocol.hpp defines the requests, which only root can sign.
+  Operation<json, json> change_mirror = add({{"service-mirror"}, child, relayed, 10min});
+
   // `relevo vip`
   Operation<AddressCheck, AddressVerdict> check_address = add({{"address-check"}, child, relayed, 45s});
 

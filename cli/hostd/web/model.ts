@@ -272,6 +272,13 @@ export interface FileRevision {
   state: "current" | "old" | "edited" | "conflict" | "rejected" | "none" | "unknown";
 }
 
+/** One node's copy of a mirror. */
+export interface MirrorCopy {
+  node: string;
+  state: "current" | "synchronizing" | "outdated" | "incomplete" | "failed" | "stopped" | "offline" | "unknown";
+  percent: number;
+}
+
 /** An element of `relevo service list --json`. */
 export interface Service {
   name: string;
@@ -290,6 +297,7 @@ export interface Service {
   /** The paths of `--files`, and each node's revision of them. A host of an earlier release sends neither. */
   files?: string[];
   file_revisions?: FileRevision[];
+  mirror?: { copies: MirrorCopy[] } | null;
   file_system: { device: string; directory: string; fstype: string } | null;
   gateway: string | null;
   start_timeout: string | null;

@@ -58,6 +58,7 @@ SELECTION = {
     "lost_references": "*",
     "metadata": """invalid_agent_* agent_missing agent_unavailable program_missing unit_missing glue_* query_* exit_code
                    service_enabled""",
+    "mirror": "copy_* split disconnected warning recovers_by_itself check_network resolve_split wait_or_force replace_disk not_ready only_current_copy",
     "model": "invalid_* allowed_* unknown_* text_invalid_byte needs_* sbd_service default_used placed_*",
     "move_refusal": "*",
     "net": "no_network* interface_missing",

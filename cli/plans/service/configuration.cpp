@@ -6,6 +6,7 @@
 #include "cli/plans/service/ownership.hpp"
 #include "common/base/address.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/mirror_setup.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_update.hpp"
 #include "common/xml/tree.hpp"
@@ -15,6 +16,7 @@
 #include "resmgr/edit/vip/elements.hpp"
 #include "resmgr/edit/virtual_addresses.hpp"
 #include "resmgr/file_sync/declaration.hpp"
+#include "resmgr/model/mirror_attributes.hpp"
 #include "resmgr/model/service_attribute.hpp"
 #include "resmgr/model/service_units.hpp"
 #include "resmgr/model/unit_name.hpp"
@@ -71,6 +73,13 @@ void add_part(Service& service, const pugi::xml_node& primitive) {
   } else if (agent.type == "Filesystem" && agent.standard == "ocf") {
     service.file_system_id = id;
     definition.file_system = FileSystem{value("device"), value("directory"), value("fstype")};
+  } else if (agent.type == model::mirror_mount_agent && agent.standard == "ocf") {
+    service.file_system_id = id;
+    definition.file_system = MirrorDisk{value("resource"), ""}.file_system(value("directory"));
+  } else if (const auto device = cib::ResourceView(primitive).own_meta(model::mirror_attribute); !device.empty()) {
+    service.mirror_id = id;
+    service.mirror_clone_id = id_of(primitive.parent());
+    definition.mirror = MirrorDisk{value("drbd_resource"), device};
   } else if (agent.type == "ping" && agent.standard == "ocf") {
     service.gateway_id = id;
     definition.gateway = value("host_list");
@@ -88,6 +97,8 @@ Service read_service(const cib::Document& document, const pugi::xml_node& unit) 
     if (owner_of(group) == definition.name) service.group_id = id_of(group);
   for (const auto& primitive : edit::primitives_in(document.section("resources")))
     if (owner_of(primitive) == definition.name) add_part(service, primitive);
+  if (const auto begun = words(cib::ResourceView(unit).own_meta(model::conversion_attribute)); begun.size() == 3)
+    service.conversion = {begun[0], begun[1], begun[2]};
   const auto& first = service.units.front();
   service.unit_id = first.id;
   definition.unit = first.name;
@@ -117,6 +128,11 @@ Names Service::parts() const {
 const ServiceUnit* Service::unit_with_id(std::string_view id) const {
   const auto found = std::ranges::find(units, id, &ServiceUnit::id);
   return found == units.end() ? nullptr : &*found;
+}
+
+UserMessage Service::unfinished_conversion() const {
+  if (!conversion) return {};
+  return msg::mirror_setup::unfinished(definition.name, conversion->node, conversion->device, conversion->directory);
 }
 
 bool Service::is_guarded() const {

@@ -8,14 +8,14 @@
 #include "cli/plans/service/request.hpp"
 #include "common/base/result.hpp"
 #include "resmgr/cib/document.hpp"
+#include "resmgr/model/service_attribute.hpp"
 
 namespace relevo::cli::service {
 
 /// The meta attribute of a unit's resource that has the derived start and stop timeouts, such as `100s 270s`.
 /// An operation with another timeout was set by the administrator, so an update keeps it.
 inline constexpr const char* derived_timeouts_attribute = "relevo-derived-timeouts";
-/// The suffix of the ID of a set of meta attributes that exists only during an update.
-inline constexpr const char* temporary_set_suffix = "-during-update";
+using model::temporary_set_suffix;
 /// The stickiness of a new group. It prevents a failback, but stays below the difference of 100 between the nodes of
 /// `relevo vip prefer`.
 inline constexpr const char* group_stickiness = "10";
@@ -30,11 +30,20 @@ struct ServiceUnit {
   bool has_derived_start = false, has_derived_stop = false;
 };
 
+/// A conversion to a mirror that has begun. The units stay stopped until it ends.
+struct Conversion {
+  std::string node;  ///< the node whose data is copied
+  std::string device, directory;
+  bool operator==(const Conversion&) const = default;
+};
+
 /// A configured service. Each ID is empty if the service has no such resource.
 struct Service {
   Definition definition;
   std::string unit_id, address_id;  ///< of the first unit and the first address
   std::string group_id, clone_id, file_system_id, gateway_id;
+  std::string mirror_id, mirror_clone_id;  ///< the DRBD primitive, which is not one of parts(), and its clone
+  std::optional<Conversion> conversion;
   /// These lists have the order of the lists in `definition`.
   std::vector<ServiceUnit> units;
   std::vector<std::string> address_ids, check_ids;
@@ -50,6 +59,8 @@ struct Service {
   [[nodiscard]] Names parts() const;
   /// Returns the unit whose resource has this ID, or null.
   [[nodiscard]] const ServiceUnit* unit_with_id(std::string_view id) const;
+  /// Returns why the service is stopped and what to do, if a conversion has begun.
+  [[nodiscard]] UserMessage unfinished_conversion() const;
   /// Returns whether all units have a start guard. A service of release 0.3.0 has none until it is updated.
   [[nodiscard]] bool is_guarded() const;
 };

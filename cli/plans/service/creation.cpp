@@ -6,6 +6,7 @@
 
 #include "cli/plans/service/configuration.hpp"
 #include "cli/plans/service/writer.hpp"
+#include "common/message/codes/mirror_setup.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_update.hpp"
 #include "resmgr/cib/resource_view.hpp"
@@ -16,6 +17,7 @@
 #include "resmgr/model/agent_class.hpp"
 #include "resmgr/model/service_attribute.hpp"
 #include "resmgr/model/service_units.hpp"
+#include "resmgr/model/storage_agents.hpp"
 #include "resmgr/scheduler/input/evaluated.hpp"
 #include "resmgr/unit_guard/guard.hpp"
 
@@ -52,7 +54,7 @@ void check_conflicts(const cib::Document& document, const Service& current, cons
         result.add_error(
             owner.empty() ? msg::service::unit_in_use(id, unit) : msg::service_update::unit_has_service(unit, owner),
             "unit");
-    if (agent.type != "Filesystem" || !wanted.file_system) continue;
+    if (!model::is_mount_agent(agent.type) || !wanted.file_system) continue;
     for (const auto& [name, path] :
          edit::Pairs{{"device", wanted.file_system->device}, {"directory", wanted.file_system->directory}})
       if (const auto used = scheduler::possible_parameters(primitive, name);
@@ -138,6 +140,11 @@ edit::EditResult add_service(const cib::Document& document, const Request& reque
     return result;
   }
   const auto wanted = parse_request(request, result, current->definition);
+  // Any other change would end the stop, and the units could then start on either node's directory.
+  if (const auto& begun = current->conversion;
+      begun && (request.mirror.empty() || (wanted.file_system && wanted.file_system->directory != begun->directory) ||
+                wanted.name != current->definition.name || wanted.units != current->definition.units))
+    result.add_error(current->unfinished_conversion(), "service");
   if (!result.errors.empty()) return result;
   check_conflicts(document, *current, wanted, sets, result);
   edit::Draft draft(document);
@@ -170,6 +177,10 @@ edit::EditResult add_service(const cib::Document& document, const Request& reque
   for (const auto& name : services_with_split_addresses(draft.document()))
     if (!is_listed(services_with_split_addresses(document), name))
       result.add_error(msg::service_update::addresses_split(name), "vip");
+  // The group can follow only one resource, which is the promoted copy.
+  if (const auto written = find_service(draft.document(), wanted.name);
+      wanted.mirror && written && !address_holders(draft.document(), *written).empty())
+    result.add_error(msg::mirror_setup::address_is_shared(wanted.name), "vip");
   if (result.errors.empty()) result.operations = draft.operations();
   return result;
 }

@@ -8,6 +8,7 @@
 #include "cli/plans/service/removal.hpp"
 #include "cli/plans/service/status.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/mirror.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_lifecycle.hpp"
 #include "resmgr/cib/resource_view.hpp"
@@ -127,9 +128,11 @@ class Lifecycle final : public procedure::StepMachine {
     if (!found) return pass(found.error());
     before_ = status_of(state, *found);
     if (found->is_changing && request_.action != Action::stop) return fail(msg::service_lifecycle::is_changing(name()));
+    if (found->conversion && request_.action != Action::stop) return fail(found->unfinished_conversion());
     const auto cluster = scheduler::read_cluster_state(document, state.now().at, state.now().utc_offset);
     for (const auto& id : found->primitives) {
-      if (id == found->gateway_id || edit::has_address_agent(resource_element(document, id))) continue;
+      // The mirror keeps running while the service is stopped, so both copies stay current.
+      if (id == found->gateway_id || id == found->mirror_id || edit::has_address_agent(resource_element(document, id))) continue;
       parts_.push_back(id);
       old_failures_.insert(procedure::failed_action(document, id, "start"));
       const auto index = scheduler::find_resource(cluster, id);
@@ -174,12 +177,15 @@ class Lifecycle final : public procedure::StepMachine {
     // The group follows an address that is outside it, for example in the group of another service.
     for (const auto& id : subject().address_ids)
       if (const auto top = top_level_id(document, id); top != subject().group_id) target.resource = top;
+    if (before_.mirror) target = {subject().mirror_clone_id, target.node, target.away, /*promoted=*/true};
     if (!target.away) {
       const auto node = edit::find_node(document, request_.node);
       if (!node) return pass(node.error());
       target.node = xml::attribute_or(*node, "uname");
       if (target.node == before_.node) return {};
     }
+    if (before_.mirror && !before_.mirror->is_redundant())
+      return fail(msg::mirror::only_current_copy(before_.node, name(), before_.mirror->summary()));
     return add_procedure(procedure::move(target), document, conditions.now).and_then([&](const auto& edits) {
       return check_move_(document, target, edits, conditions);
     });

@@ -20,7 +20,7 @@ namespace {
 using nlohmann::json;
 
 // The orders are those of the enumerations.
-constexpr std::array action_names{"check", "prepare", "inspect", "restore", "connect", "release", "cleanup", "trial"};
+constexpr std::array action_names{"check", "prepare", "inspect", "restore", "connect", "release", "cleanup", "trial", "assert_mount"};
 constexpr std::array copy_names{"keep", "reload", "stop"};
 
 /// The options that a node of release 0.4.0 reads. Later releases list their own in each report.
@@ -38,6 +38,7 @@ void visit_members(IsOneOf<NodeUnit> auto& unit, const auto& visit) {
   visit("copy", unit.copy);
   visit("enabled", unit.enabled);
   visit("active", unit.active);
+  visit("mount_point", unit.mount_point);
 }
 
 void visit_members(IsOneOf<NodeRequest> auto& order, const auto& visit) {
@@ -88,6 +89,7 @@ void visit_members(IsOneOf<NodeReport> auto& report, const auto& visit) {
   visit("trial_passed", report.has_passed_trial);
   visit("data_paths", report.data_paths);
   visit("data_units", report.data_units);
+  visit("asserted_mounts", report.asserted_mounts);
   visit("options", report.known_options);
 }
 

@@ -25,6 +25,7 @@ enum class NodeAction : std::uint8_t {
   release,  ///< wait until the start guards of a removed service are gone
   cleanup,  ///< clear the failures of resources on the node
   trial,    ///< run the trial start; any result other than a pass is a warning
+  assert_mount,  ///< let the units start only while their `mount_point` is mounted
 };
 /// What happens to a copy of the unit that is already running.
 enum class RunningCopy : std::uint8_t { keep, reload, stop };
@@ -39,6 +40,7 @@ struct NodeUnit {
   Names members{};
   RunningCopy copy = RunningCopy::keep;
   Names enabled{}, active{};  ///< the members that had this state before the change
+  std::string mount_point{};  ///< for `restore` and `assert_mount`: what the unit must require, or empty
 };
 
 /// The TCP ports on which a service accepts connections, by virtual IP.
@@ -79,6 +81,8 @@ struct NodeReport {
   Names data_paths{};  ///< the data that does not move with the service, except what the user has accepted
   /// For `check`: the resources of the units that have such data, also if it is accepted. Release 0.4.0 sends none.
   std::optional<Names> data_units{};
+  /// The directory without whose mount a unit cannot start, by unit.
+  std::map<std::string, std::string> asserted_mounts{};
   Names known_options{};  ///< the names of the options that the node's release reads; encode_report() adds them
 };
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "cli/plans/service/mirror_writer.hpp"
 #include "common/base/text.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/resource_view.hpp"
@@ -138,6 +139,7 @@ class OwnershipReader {
     if (tag == "rsc_location")
       return (is_recorded || has_generated_id(constraint, "location-" + service_.gateway_id)) &&
              !gateway_expressions(document_, service_, constraint).empty();
+    if (is_mirror_constraint(constraint, service_)) return is_recorded;
     const bool is_order = tag == "rsc_order";
     const auto address = address_between(constraint, is_order ? "then" : "rsc", is_order ? "first" : "with-rsc");
     if (!is_listed(service_.address_ids, address)) return false;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "cli/plans/service/creation.hpp"
+#include "cli/plans/service/mirror_change.hpp"
 #include "cli/plans/service/placement.hpp"
 #include "cli/plans/service/preconditions.hpp"
 #include "cli/plans/service/rollout.hpp"
@@ -14,6 +15,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/doctor.hpp"
 #include "common/message/codes/local_data.hpp"
+#include "common/message/codes/mirror_setup.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_placement.hpp"
 #include "common/message/codes/service_update.hpp"
@@ -91,10 +93,12 @@ class Update final : public procedure::StepMachine {
  private:
   enum class Stage : std::uint8_t {
     beginning,
+    surveying,
     copying,
     checking,
     confirming,
     preparing,
+    mirroring,
     changing,
     settling,
     inspecting,
@@ -110,6 +114,10 @@ class Update final : public procedure::StepMachine {
     switch (stage_) {
       case Stage::beginning:
         return begin(state);
+      case Stage::surveying:
+        return outcome.has_succeeded() ? after_survey(state) : failure_step(outcome.cause());
+      case Stage::mirroring:
+        return continue_mirror(state, outcome);
       case Stage::copying:
         return outcome.has_succeeded() ? ask_nodes(Stage::checking, NodeAction::check) : failure_step(outcome.cause());
       case Stage::checking:
@@ -121,7 +129,7 @@ class Update final : public procedure::StepMachine {
         return after_prepare(state, reports());
       case Stage::changing:
         // Before the first commit, the request is validated against the other client's change.
-        if (inverses_.empty() && outcome.kind == Outcome::Kind::conflict)
+        if (inverses_.empty() && !is_on_new_mirror_ && outcome.kind == Outcome::Kind::conflict)
           return should_retry(outcome, conflicts_) ? begin_change(state) : restore_units(state, outcome.cause().reason);
         return continue_change(state, outcome);
       case Stage::settling:
@@ -160,6 +168,7 @@ class Update final : public procedure::StepMachine {
       if (checked_[node].states[member].is_enabled) order.enabled.push_back(member);
       if (checked_[node].states[member].is_active) order.active.push_back(member);
     }
+    order.mount_point = checked_[node].asserted_mounts[unit.name];
     const bool is_needed =
         is_listed(prediction_.unit_nodes, node) && wanted_.definition.file_system == original_.definition.file_system;
     if (is_new() && is_needed)
@@ -234,17 +243,37 @@ class Update final : public procedure::StepMachine {
     original_ = target->current;
     was_running_ = status_of(state, original_).state == "running";
     summary_.warnings = std::move(target->change.warnings);
-    auto prediction = check_cluster(state.document(), wanted_.definition, target->change.operations, *conditions_);
+    if (!request_.mirror.empty() && (wanted_.definition.mirror || original_.conversion)) {
+      if (!environment_.mirror) return failure_step(Error(msg::mirror_setup::command_only()));
+      mirror_.emplace(*environment_.mirror, request_, original_, environment_.local_node);
+    }
+    // No forecast can promote a mirror before its agent has run, so the command chooses the node.
+    auto prediction = check_cluster(state.document(), wanted_.definition,
+        is_bound_to_source() ? std::vector<cib::Operation>() : target->change.operations, *conditions_);
     if (!prediction) return failure_step(prediction.error());
     prediction_ = std::move(*prediction);
     if (const auto allowed = check_change(state, original_, prediction_); !allowed)
       return failure_step(allowed.error());
+    planned_ = std::move(target->document);
+    if (!mirror_) return copy_files_and_check();
+    stage_ = Stage::surveying;
+    return mirror_->survey(wanted_, prediction_.nodes);
+  }
+
+  /// Returns whether the service must start on this node, which has its data.
+  [[nodiscard]] bool is_bound_to_source() const { return mirror_ && mirror_->is_bound_to_source(); }
+
+  Step after_survey(const Observation& state) {
+    if (const auto planned = mirror_->make_plan(state); !planned) return refuse(planned.error().reason);
+    return copy_files_and_check();
+  }
+
+  Step copy_files_and_check() {
     if (has_copied_files_ || !lacks_paths(original_)) return ask_nodes(Stage::checking, NodeAction::check);
     has_copied_files_ = true;
     stage_ = Stage::copying;
-    const auto planned = std::make_shared<cib::Document>(std::move(target->document));
     return {.kind = Step::Kind::perform,
-            .perform = [this, planned] { return environment_.copy_files(*planned, original_, wanted_); }};
+            .perform = [this] { return environment_.copy_files(*planned_, original_, wanted_); }};
   }
 
   /// Returns whether the request declares a path that `service` does not have.
@@ -283,6 +312,10 @@ class Update final : public procedure::StepMachine {
       if (!report.data_units) summary_.info.push_back(msg::service_placement::not_searched(node));
     const auto paths = data_paths_of(checked_);
     summary_.add_local_data(name(), paths);
+    if (is_bound_to_source()) {
+      start_node_ = environment_.local_node;
+      return summary_.warnings.size() > warnings_before;
+    }
     const auto data_nodes =
         nodes_running_beside_data(original_, wanted_, checked_, environment_.local_node, prediction_.address_node);
     const auto placement = place_beside_data(original_, wanted_, target, prediction_, data_nodes, *conditions_);
@@ -323,28 +356,34 @@ class Update final : public procedure::StepMachine {
     std::ranges::copy(compare_nodes(wanted_.definition, checked_), std::back_inserter(problems));
     std::ranges::copy(required_unit_problems(state, original_, wanted_.definition, sets_),
                       std::back_inserter(problems));
+    const auto owners = owner_differences(checked_);
+    if (mirror_ && !mirror_->plan().tasks.empty() && !owners.empty())
+      problems.push_back(msg::mirror_setup::owners_differ(join_messages(owners, "\n")));
     if (!problems.empty()) return refuse(join_messages(problems, "\n"));
     const auto target = derive(state);
     if (!target) return failure_step(target.error());
     summary_.add_node_warnings(checked_);
-    summary_.add_owner_differences(checked_);
+    std::ranges::copy(owners, std::back_inserter(summary_.warnings));
     std::ranges::copy(target->change.info, std::back_inserter(summary_.info));
-    if (target->change.operations.empty()) summary_.info.push_back(msg::service::already_added(name()));
+    const bool changes_disks = mirror_ && !mirror_->plan().tasks.empty();
+    if (target->change.operations.empty() && !changes_disks) summary_.info.push_back(msg::service::already_added(name()));
     summary_.info.push_back(msg::service::checked(join(wanted_.definition.units, ", "), join(prediction_.nodes, ", ")));
     summary_.add_units(target->document, wanted_, sets_);
     if (!is_new()) summary_.add_disruption(status_of(state, original_), wanted_.definition, prediction_.address_node);
     const bool has_warned = judge_local_data(state, target->document);
+    if (changes_disks) std::ranges::copy(mirror_->plan().description, std::back_inserter(summary_.info));
     // The ports of the units are known only when they run, so such a check is added in a second pass.
     const bool needs_port =
         is_path_only(request_.http) && std::ranges::none_of(original_.definition.checks, &HealthCheck::is_http);
     if (mode_ == Mode::apply) {
       if (needs_port) http_path_ = std::exchange(request_.http, {});
-      if (!has_warned || !environment_.confirm || target->change.operations.empty())
+      if (!changes_disks && (!has_warned || !environment_.confirm || target->change.operations.empty()))
         return ask_nodes(Stage::preparing, NodeAction::prepare);
       stage_ = Stage::confirming;
-      return {.kind = Step::Kind::perform, .perform = environment_.confirm};
+      return changes_disks ? mirror_->confirm() : Step{.kind = Step::Kind::perform, .perform = environment_.confirm};
     }
     report_copies(msg::service::would_disable, msg::service::would_stop);
+    if (changes_disks && !mirror_->plan().hazard.empty()) summary_.warnings.push_back(mirror_->plan().hazard);
     if (needs_port) summary_.info.push_back(msg::service_update::would_find_port());
     return {.edit = {preview_operations(state, original_, target->document, wanted_, start_node_)}};
   }
@@ -353,21 +392,65 @@ class Update final : public procedure::StepMachine {
     if (const auto problems = reported_problems(reports); !problems.empty())
       return restore_units(state, join_messages(problems, "\n"));
     report_copies(msg::service::disabled, msg::service::stopped_copies);
-    return begin_change(state);
+    return mirror_ ? begin_mirror(state) : begin_change(state);
+  }
+
+  /// A conversion first adds the service and its units without the mirror, so that their guards cover a reboot.
+  Step begin_mirror(const Observation& state) {
+    auto request = request_;
+    request.mirror = no_value;
+    request.directory.clear();
+    const auto change = mirror_->converts() ? add_service(state.document(), request, environment_.load_metadata, {}, sets_, state.now()) : edit::EditResult();
+    if (!change.errors.empty()) return restore_units(state, join_messages(change.errors, "\n"));
+    auto applied = cib::apply(state.document(), {change.operations, "", "", "", state.now().at});
+    if (!applied) return restore_units(state, applied.error().reason);
+    mirror_->begin(wanted_, state.document(), std::move(applied->document));
+    stage_ = Stage::mirroring;
+    return continue_mirror(state, {});
+  }
+
+  Step continue_mirror(const Observation& state, const Outcome& outcome) {
+    auto step = mirror_->run(state, outcome, inverses_);
+    std::ranges::move(step.info, std::back_inserter(summary_.info));
+    std::ranges::move(step.warnings, std::back_inserter(summary_.warnings));
+    if (!step.is_last()) return step;
+    if (step.kind == Step::Kind::done) {
+      is_on_new_mirror_ = mirror_->converts();
+      // The first commit has already made the other changes, and a list of removals is valid only once.
+      if (is_on_new_mirror_) request_ = {.service = name(), .directory = request_.directory, .mirror = request_.mirror};
+      return begin_change(state);
+    }
+    if (!mirror_->converts()) return step;
+    if (mirror_->aftermath() == MirrorChange::Aftermath::revert && !original_.conversion) return revert(state, step.error);
+    return failure_step(Error(msg::mirror_setup::stopped_halfway(step.error.reason, name(), environment_.local_node)));
+  }
+
+  /// Returns the requests that give the units the mount assertion of `service`, if the file system changes.
+  /// A new unit gets its own back with the rest of its state.
+  [[nodiscard]] std::map<std::string, NodeRequest> assertion_requests(const Service& service) const {
+    std::map<std::string, NodeRequest> requests;
+    if (original_.definition.file_system == wanted_.definition.file_system || mirror_ || service.units.empty()) return requests;
+    NodeRequest request{.action = NodeAction::assert_mount};
+    for (const auto& unit : service.units)
+      request.units.push_back({.members = unit.members.empty() ? Names{unit.name} : unit.members,
+                               .mount_point = service.definition.file_system.value_or(FileSystem()).directory});
+    for (const auto& node : prediction_.nodes) requests[node] = request;
+    return requests;
   }
 
   Step begin_change(const Observation& state) {
     const auto target = derive(state);
     if (!target) return revert(state, target.error());
     // The nodes were checked and prepared for the service as it was then.
-    if (inverses_.empty() && target->current.definition != original_.definition)
+    if (inverses_.empty() && !is_on_new_mirror_ && target->current.definition != original_.definition)
       return restore_units(state, msg::service_update::changed_by_other());
     if (target->change.operations.empty()) return settle(state);
     stage_ = Stage::changing;
-    StartPlace place{target->current.units.empty() ? start_node_ : ""};
+    StartPlace place{target->current.units.empty() || is_bound_to_source() ? start_node_ : ""};
     const auto holder = status_of(state, wanted_).node;
     place.keeps_addresses = place.node.empty() && !holder.empty() && holder == prediction_.address_node;
     rollout_.emplace(state, target->current, target->document, wanted_, Rollout::Purpose::change, place);
+    rollout_->ask_after_stop(assertion_requests(wanted_));
     return continue_change(state, {});
   }
 
@@ -444,6 +527,8 @@ class Update final : public procedure::StepMachine {
     if (status.state == "disabled") return {};
     if (const auto blocked = summary_.judge_blocked_ports(wanted_.definition, active_, connected); !blocked.empty())
       return failure_step(Error(msg::service_update::port_blocked(name(), status.node, blocked)));
+    if (mirror_ && status.mirror) summary_.info.push_back(msg::mirror_setup::state(status.mirror->summary()));
+    if (is_on_new_mirror_) summary_.info.push_back(msg::mirror_setup::prove_with_drill(name()));
     summary_.add_result(status, active_, nonlocal_bind_advice(wanted_.definition, checked_));
     const cib::ResourceView unit(resource_element(state.document(), wanted_.unit_id));
     if (const auto delay = unit.own_meta(model::kill_after_attribute);
@@ -488,6 +573,8 @@ class Update final : public procedure::StepMachine {
   }
 
   Step revert(const Observation& state, const Error& cause) {
+    // The old directory is stale as soon as the service has written to the mirror.
+    if (is_on_new_mirror_) return failure_step(Error(msg::mirror_setup::kept_on_mirror(cause.reason, name())));
     // A commit that can still be applied forbids a restore, which would start a second copy.
     if (rollout_ && rollout_->is_uncertain(state.document())) return unknown_outcome(cause);
     if (inverses_.empty()) return restore_units(state, cause.reason);
@@ -501,7 +588,9 @@ class Update final : public procedure::StepMachine {
     // After the stop phase, a renamed service still has its previous name.
     const auto current = find_service(state.document(), name()).value_or(original_);
     stage_ = Stage::reverting;
-    rollout_.emplace(state, current, previous->document, original_, Rollout::Purpose::revert);
+    rollout_.emplace(state, current, previous->document, original_, Rollout::Purpose::revert,
+                     StartPlace{is_bound_to_source() && !is_new() ? start_node_ : ""});
+    rollout_->ask_after_stop(assertion_requests(original_));
     return continue_revert(state, {});
   }
 
@@ -542,6 +631,9 @@ class Update final : public procedure::StepMachine {
   Stage stage_ = Stage::beginning;
   Service original_, wanted_;  ///< before and after the run; the first is empty for a new service
   bool was_running_ = false, has_resolved_aliases_ = false, has_copied_files_ = false;
+  std::optional<cib::Document> planned_;  ///< the configuration after the change, as it was derived first
+  std::optional<MirrorChange> mirror_;
+  bool is_on_new_mirror_ = false;  ///< this run has completed a conversion
   std::optional<Step> postponed_;  ///< the step that follows the restore of the files
   std::string http_path_;          ///< of a check whose port is not known yet
   Prediction prediction_;

@@ -6,12 +6,14 @@
 //      and choose the node on which a new service starts (see placement.hpp). Newly declared files are copied before
 //      the nodes are checked, and restored after a failure.
 //   2. Disable the units on every node, and stop the copies of new units that the cluster would not keep.
+//      With --mirror, then stop the service and copy its data, or replace a disk (see mirror_change.hpp).
 //   3. Commit the phases of the change (see phases.hpp), and wait for each.
 //   4. Verify the start guards, and test the ports from another node.
 //   5. Run the trial start on the other nodes. Its failure is only a warning.
 //
 // After a failure in steps 2 to 4, the procedure restores the previous configuration and the state of the units.
-// A blocked port reverts nothing. A repeated run completes an interrupted one.
+// A blocked port reverts nothing, and neither does a failure after the data has moved to a mirror.
+// A repeated run completes an interrupted one.
 #pragma once
 
 #include <cstdint>
@@ -28,6 +30,8 @@ namespace relevo::cli::service {
 using procedure::Outcome;
 using procedure::Step;
 
+struct MirrorAccess;
+
 /// What an addition or an update needs from its host. Its next() calls the first two functions, which can block.
 struct Environment {
   edit::MetadataLoader load_metadata;
@@ -40,6 +44,7 @@ struct Environment {
   std::function<Status(const cib::Document&, const Service&, const Service&)> copy_files{};
   /// Reverts what copy_files() has done, also after its failure.
   std::function<Status()> restore_files{};
+  std::shared_ptr<const MirrorAccess> mirror{};  ///< required for a request with --mirror
 };
 
 /// Whether a procedure changes anything. A preview ends with `done` after the checks. That step has the change in

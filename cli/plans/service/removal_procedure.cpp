@@ -6,7 +6,9 @@
 #include "cli/plans/service/procedure.hpp"
 #include "cli/plans/service/removal.hpp"
 #include "cli/plans/service/rollout.hpp"
+#include "cli/plans/service/status.hpp"
 #include "common/base/text.hpp"
+#include "common/message/codes/mirror_setup.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_update.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
@@ -54,6 +56,9 @@ class Removal final : public procedure::StepMachine {
     procedure::ActiveInstances active;
     for (const auto& id : ids) std::ranges::copy(state.active(id), std::back_inserter(active));
     if (const auto managed = procedure::require_managed(active); !managed) return failure_step(managed.error());
+    // The nodes report the state of the mirror only while it runs.
+    if (const auto mirror = status_of(state, service).mirror; mirror && stage_ == Stage::beginning)
+      current_copy_ = mirror->is_redundant() ? mirror->copies.front().node : mirror->sole_current_node();
     // This also applies if another client has enabled a resource again.
     if (auto operations = stop_service(document, service); !operations.empty()) {
       stage_ = Stage::disabling;
@@ -76,6 +81,9 @@ class Removal final : public procedure::StepMachine {
     for (std::size_t i = 0; i < service.address_ids.size(); ++i)
       result_.push_back(is_listed(ids, service.address_ids[i]) ? msg::service::address_removed(definition.addresses[i])
                                                                : msg::service::address_kept(definition.addresses[i]));
+    if (definition.mirror && definition.file_system)
+      result_.push_back(msg::mirror_setup::disks_kept(definition.mirror->name, definition.file_system->directory,
+          current_copy_.empty() ? msg::mirror_setup::last_active_node() : msg::mirror_setup::named_node(current_copy_)));
     guarded_units_ = service.is_guarded() ? definition.units : Names();
     stage_ = Stage::deleting;
     auto deletion = deletion_of(document, service);
@@ -118,6 +126,7 @@ class Removal final : public procedure::StepMachine {
   }
 
   std::string name_;
+  std::string current_copy_;  ///< a node that had the current copy of the mirror
   Names guarded_units_, online_;
   Stage stage_ = Stage::beginning;
   int conflicts_ = 0;

@@ -7,9 +7,11 @@
 #include <tuple>
 
 #include "cli/hostd/protocol/loopback.hpp"
+#include "cli/plans/mirror/protocol.hpp"
 #include "common/base/text.hpp"
 #include "common/health/probe_target.hpp"
 #include "common/message/codes/edit.hpp"
+#include "common/message/codes/mirror_setup.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/message/codes/service_update.hpp"
 #include "common/message/codes/vip_command.hpp"
@@ -200,6 +202,16 @@ bool parse_timeout(const std::string& text, std::chrono::milliseconds longest,
   return *timeout >= 5s && *timeout <= longest;
 }
 
+void check_mount_point(const std::string& typed, edit::EditResult& result) {
+  // A mount would hide these directories from the system, and the agent kills their users before it unmounts.
+  constexpr std::array system_directories{"",          "/",        "/bin",     "/boot",   "/dev",     "/etc",
+                                          "/lib",      "/proc",    "/root",    "/run",    "/sbin",    "/sys",
+                                          "/tmp",      "/usr",     "/var",     "/lib64",  "/usr/bin", "/usr/lib",
+                                          "/usr/sbin", "/var/lib", "/var/log", "/var/run"};
+  if (std::ranges::count(system_directories, plain_path(typed)) != 0)
+    result.add_error(msg::service::directory_invalid(typed), "directory");
+}
+
 void parse_file_system(Request request, bool is_complete, Definition& definition, edit::EditResult& result) {
   if (request.directory.empty() && request.fstype.empty()) {
     if (request.device == no_value) return definition.file_system.reset();
@@ -217,18 +229,49 @@ void parse_file_system(Request request, bool is_complete, Definition& definition
                                                                                                 : "fstype");
   const FileSystem wanted{plain_path(request.device), plain_path(request.directory), request.fstype};
   if (!wanted.device.starts_with("/dev/")) result.add_error(msg::service::device_invalid(request.device), "device");
-  // A mount would hide these directories from the system, and the agent kills their users before it unmounts.
-  constexpr std::array system_directories{"",          "/",        "/bin",     "/boot",   "/dev",     "/etc",
-                                          "/lib",      "/proc",    "/root",    "/run",    "/sbin",    "/sys",
-                                          "/tmp",      "/usr",     "/var",     "/lib64",  "/usr/bin", "/usr/lib",
-                                          "/usr/sbin", "/var/lib", "/var/log", "/var/run"};
-  if (std::ranges::count(system_directories, wanted.directory) != 0)
-    result.add_error(msg::service::directory_invalid(request.directory), "directory");
+  check_mount_point(request.directory, result);
   // These types need a lock manager, or have no block device.
   constexpr std::array other_types{"gfs2", "ocfs2", "nfs", "nfs4", "cifs", "none", "swap"};
   if (!consists_of(wanted.type, "") || std::ranges::count(other_types, wanted.type) != 0)
     result.add_error(msg::service::fstype_invalid(wanted.type), "fstype");
   definition.file_system = wanted;
+}
+
+/// An existing mirror accepts only another device. A form of the web UI repeats the values of its file system.
+void parse_existing_mirror(const Request& request, Definition& definition, edit::EditResult& result) {
+  const auto mount = definition.file_system.value_or(FileSystem());
+  const auto differs = [](const std::string& given, const std::string& value) { return !given.empty() && given != value; };
+  if (request.mirror == no_value || differs(request.device, mount.device) || differs(request.fstype, mount.type) ||
+      (!request.directory.empty() && plain_path(request.directory) != mount.directory) ||
+      (!request.mirror.empty() && !definition.file_system))
+    result.add_error(msg::mirror_setup::cannot_change(definition.name), "device");
+  else if (!request.mirror.empty())
+    definition.mirror->device = plain_path(request.mirror);
+}
+
+void parse_new_mirror(const Request& request, bool is_complete, Definition& definition, edit::EditResult& result) {
+  if (!request.device.empty() || !request.fstype.empty())
+    return result.add_error(msg::mirror_setup::options_conflict(), "mirror");
+  if (!is_complete) return;
+  if (definition.file_system) return result.add_error(msg::mirror_setup::has_shared_disk(definition.name), "mirror");
+  if (request.directory.empty()) return result.add_error(msg::mirror_setup::options_incomplete(), "directory");
+  check_mount_point(request.directory, result);
+  if (!definition.name.empty() && !mirror::is_resource_name(definition.name))
+    result.add_error(msg::mirror_setup::name_invalid(definition.name), "name");
+  definition.mirror = {definition.name, plain_path(request.mirror)};
+  definition.file_system = definition.mirror->file_system(plain_path(request.directory));
+}
+
+void parse_storage(const Request& request, bool is_complete, Definition& definition, edit::EditResult& result) {
+  const bool names_device = !request.mirror.empty() && request.mirror != no_value;
+  if (names_device && !plain_path(request.mirror).starts_with("/dev/"))
+    result.add_error(msg::service::device_invalid(request.mirror), "mirror");
+  else if (definition.mirror)
+    parse_existing_mirror(request, definition, result);
+  else if (names_device)
+    parse_new_mirror(request, is_complete, definition, result);
+  else
+    parse_file_system(request, is_complete, definition, result);
 }
 
 }  // namespace
@@ -261,7 +304,9 @@ Request request_of(const Definition& definition) {
                   .everywhere = definition.everywhere};
   for (const auto& unit : definition.units) request.units.push_back(short_unit_name(unit));
   for (const auto& check : definition.checks) request.checks.push_back(health::check_text(check, definition.address));
-  if (const auto& mount = definition.file_system)
+  if (const auto& mount = definition.file_system; mount && definition.mirror)
+    std::tie(request.mirror, request.directory) = std::tie(definition.mirror->device, mount->directory);
+  else if (mount)
     std::tie(request.device, request.directory, request.fstype) =
         std::tie(mount->device, mount->directory, mount->type);
   if (definition.start_timeout) request.start_timeout = timeout_text(*definition.start_timeout);
@@ -306,7 +351,7 @@ Definition parse_request(const Request& request, edit::EditResult& result, const
   definition.everywhere = request.everywhere || (current.everywhere && !request.no_everywhere);
 
   parse_checks(request, is_complete, current, definition, result);
-  parse_file_system(request, is_complete, definition, result);
+  parse_storage(request, is_complete, definition, result);
   parse_local_files(request, definition, result);
   parse_synced_paths(request, definition, result);
   if (definition.everywhere && definition.file_system)

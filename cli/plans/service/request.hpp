@@ -40,16 +40,29 @@ struct Request {
   std::vector<std::string> remove_units{}, remove_vips{}, remove_checks{};
   std::vector<std::string> local_files{};  ///< each has one pattern, or several that are separated by commas
   std::vector<std::string> files{};        ///< the paths that `relevo service sync` copies
+  std::string mirror{};  ///< the local device of each node that holds `directory`
   bool everywhere = false;                 ///< run the units on all nodes, and move only the addresses
   bool no_everywhere = false;              ///< run the units only on the node with the addresses
   bool force = false;                      ///< create an address even if another host answers for it
   bool operator==(const Request&) const = default;
 };
 
-/// A shared file system.
+/// A file system on a shared disk or on a mirror.
 struct FileSystem {
   std::string device, directory, type;
   bool operator==(const FileSystem&) const = default;
+};
+
+/// The disk that DRBD mirrors between two nodes. The file system of the service is on it.
+struct MirrorDisk {
+  std::string name;    ///< of the DRBD resource; a new name of the service does not change it
+  std::string device;  ///< the latest value of --mirror
+
+  /// Returns the file system on the mirror.
+  [[nodiscard]] FileSystem file_system(const std::string& directory) const {
+    return {"/dev/drbd/by-res/" + name + "/0", directory, "ext4"};
+  }
+  bool operator==(const MirrorDisk&) const = default;
 };
 
 /// The settings of a service in canonical form.
@@ -68,6 +81,7 @@ struct Definition {
   /// The patterns of the files that each node keeps for itself, which the units have in relevo-local-files.
   std::vector<std::string> local_files{};
   std::vector<std::string> files{};  ///< the paths that the units have in relevo-files
+  std::optional<MirrorDisk> mirror{};
   bool operator==(const Definition&) const = default;
 };
 

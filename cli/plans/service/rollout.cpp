@@ -105,7 +105,8 @@ UserMessage Rollout::first_failure(const procedure::Observation& state) const {
 }
 
 Step Rollout::next(const procedure::Observation& state, const Outcome& outcome, Names& inverses) {
-  if (stage_ == Stage::beginning) return commit(state);
+  // A node of release 0.4.0 refuses the requests, and does not need them. Any other failure makes a start fail.
+  if (stage_ == Stage::beginning || stage_ == Stage::asking) return commit(state);
   if (stage_ == Stage::committing) return after_commit(state, outcome, inverses);
   // If a failure could not be cleared, the verification reports it.
   if (std::exchange(stage_, Stage::waiting) == Stage::clearing) return short_wait_step();
@@ -170,7 +171,10 @@ Step Rollout::after_wait(const procedure::Observation& state, bool is_busy) {
     if (const auto status = status_of(state, wanted_);
         !status.stopped_resource.empty() && status.state != "disabled" && status.stopped_resource != stopped_before_)
       return failure_step(Error(msg::service::not_started(status.stopped_resource)));
-  return ++phase_ == phases_.size() ? Step{} : commit(state);
+  if (++phase_ == phases_.size()) return {};
+  if (phase.kind != Phase::Kind::stop || after_stop_.empty()) return commit(state);
+  stage_ = Stage::asking;
+  return node_step(after_stop_);
 }
 
 }  // namespace relevo::cli::service

@@ -33,6 +33,8 @@ class Rollout {
   Rollout(const procedure::Observation& state, const Service& current, const cib::Document& target,
           const Service& wanted, Purpose purpose, const StartPlace& place = {});
 
+  /// Sets the requests that the nodes get between the stop of the units and their next start.
+  void ask_after_stop(std::map<std::string, NodeRequest> requests) { after_stop_ = std::move(requests); }
   /// Returns the next step. Appends the inverse patch of each commit to `inverses`.
   [[nodiscard]] Step next(const procedure::Observation& state, const Outcome& outcome, Names& inverses);
   /// Returns the first failure of a resource that the change has started, or an empty message.
@@ -42,7 +44,7 @@ class Rollout {
   [[nodiscard]] bool is_uncertain(const cib::Document& document) const;
 
  private:
-  enum class Stage : std::uint8_t { beginning, committing, clearing, waiting };
+  enum class Stage : std::uint8_t { beginning, committing, clearing, waiting, asking };
 
   Step commit(const procedure::Observation& state);
   Step after_commit(const procedure::Observation& state, const Outcome& outcome, Names& inverses);
@@ -57,7 +59,7 @@ class Rollout {
   std::size_t phase_ = 0;
   Stage stage_ = Stage::beginning;
   std::optional<cib::Document> expected_;  ///< the result of a commit that is not confirmed yet
-  std::map<std::string, NodeRequest> cleanups_;
+  std::map<std::string, NodeRequest> cleanups_, after_stop_;
   int conflicts_ = 0;
   WallTime deadline_{};
 };

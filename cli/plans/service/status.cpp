@@ -73,6 +73,8 @@ ServiceStatus status_of(const procedure::Observation& state, const Service& serv
     if (one.service == service.definition.name) status.local_data = std::move(one);
   for (const auto& one : file_sync::declarations(state.document()))
     if (one.service == service.definition.name) status.revisions = file_sync::node_revisions(cluster, one);
+  for (auto& one : takeover::mirrors(cluster))
+    if (one.resource == service.mirror_id) status.mirror = std::move(one);
   const auto unit = scheduler::find_resource(cluster, service.unit_id);
   for (const auto& one : service.units)
     if (const auto index = scheduler::find_resource(cluster, one.id);
@@ -105,6 +107,8 @@ nlohmann::json to_json(const ServiceStatus& status) {
   nlohmann::json file_system;
   if (const auto& mount = definition.file_system)
     file_system = {{"device", mount->device}, {"directory", mount->directory}, {"fstype", mount->type}};
+  auto mirror = status.mirror ? takeover::to_json(*status.mirror) : nlohmann::json();
+  if (status.mirror) mirror["device"] = definition.mirror->device;
   auto units = nlohmann::json::array(), checks = nlohmann::json::array();
   for (const auto& unit : service.units)
     units.push_back({{"name", unit.name},
@@ -125,6 +129,7 @@ nlohmann::json to_json(const ServiceStatus& status) {
           {"check", text_or_null(checks.empty() ? "" : check_target(definition.checks.front()))},
           {"gateway", text_or_null(definition.gateway)},
           {"file_system", file_system},
+          {"mirror", mirror},
           {"group", text_or_null(service.group_id)},
           {"address_resource", text_or_null(service.address_id)},
           {"resources", service.primitives},
@@ -157,8 +162,12 @@ std::vector<std::string> status_lines(const ServiceStatus& status) {
       lines.push_back("  unit: " + unit.name);
   if (definition.everywhere && !status.unit_nodes.empty())
     lines.push_back(fmt::format("  {} runs on {}", definition.unit, join(status.unit_nodes, ", ")));
-  if (const auto& mount = definition.file_system)
+  if (const auto& mount = definition.file_system; mount && status.mirror)
+    lines.push_back(fmt::format("  mirror: {} on {} ({})", definition.mirror->device, mount->directory, status.mirror->summary()));
+  else if (mount)
     lines.push_back(fmt::format("  file system: {} on {} ({})", mount->device, mount->directory, mount->type));
+  if (const auto warning = status.mirror ? status.mirror->warning() : UserMessage(); !warning.empty())
+    lines.push_back("  Warning: " + warning.text());
   for (const auto& check : definition.checks)
     lines.push_back("  health check: " + health::options_text(check.options) + check_target(check));
   if (!definition.gateway.empty()) lines.push_back("  gateway check: " + definition.gateway);
@@ -172,7 +181,9 @@ std::vector<std::string> status_lines(const ServiceStatus& status) {
     lines.push_back("  Note: " + data->finding().text());
     lines.push_back("  " + data->remedy().text());
   }
-  if (status.service.is_changing)
+  if (status.service.conversion)
+    lines.push_back("  " + status.service.unfinished_conversion().text());
+  else if (status.service.is_changing)
     lines.push_back(fmt::format("  An update has not finished. If it was interrupted, run 'relevo service update {}'.",
                                 definition.name));
   else if (!status.service.is_guarded())

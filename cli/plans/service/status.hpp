@@ -10,6 +10,7 @@
 #include "resmgr/file_sync/reports.hpp"
 #include "resmgr/procedure/observation.hpp"
 #include "resmgr/takeover/local_data.hpp"
+#include "resmgr/takeover/mirrors.hpp"
 
 namespace relevo::cli::service {
 
@@ -26,6 +27,7 @@ struct ServiceStatus {
   /// The units on `node` that a package upgrade has stopped. The cluster counts them as running, and so does `state`.
   std::vector<std::string> waiting_units{};
   std::vector<file_sync::NodeRevision> revisions{};  ///< of the declared files
+  std::optional<takeover::Mirror> mirror{};
 
   /// Returns the state for a person to read.
   [[nodiscard]] std::string state_text() const {

@@ -60,7 +60,8 @@ void Summary::add_node_warnings(const NodeReports& reports) {
     for (const auto& warning : report.warnings) warnings.push_back(msg::service::on_node(node, warning));
 }
 
-void Summary::add_owner_differences(const NodeReports& reports) {
+std::vector<UserMessage> owner_differences(const NodeReports& reports) {
+  std::vector<UserMessage> differences;
   // Each account is compared with the first node that has reported it.
   std::map<std::string, std::string> first_nodes;
   for (const auto& [node, report] : reports)
@@ -69,9 +70,10 @@ void Summary::add_owner_differences(const NodeReports& reports) {
       for (auto& one :
            relevo::doctor::owner_differences({account}, report.data_owners, reports.at(reference).data_owners)) {
         one.reference = reference;
-        warnings.push_back(takeover::owner_finding(node, one).text());
+        differences.push_back(takeover::owner_finding(node, one).text());
       }
     }
+  return differences;
 }
 
 void Summary::add_local_data(const std::string& service, const std::vector<std::string>& paths) {

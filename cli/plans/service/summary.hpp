@@ -13,8 +13,6 @@ struct Summary {
 
   /// Adds the warnings of the nodes, each with the name of its node.
   void add_node_warnings(const NodeReports& reports);
-  /// Warns about each owner of shared data whose numeric IDs differ between the nodes.
-  void add_owner_differences(const NodeReports& reports);
   /// Warns about the data that does not move. It skips the paths that an earlier call has reported.
   void add_local_data(const std::string& service, const std::vector<std::string>& paths);
   /// Adds the results of the trial starts.
@@ -32,5 +30,8 @@ struct Summary {
   [[nodiscard]] UserMessage judge_blocked_ports(const Definition& wanted, const NodeReport& active,
                                                 const NodeReports& reports);
 };
+
+/// Returns a message for each owner of shared data whose numeric IDs differ between the nodes.
+[[nodiscard]] std::vector<UserMessage> owner_differences(const NodeReports& reports);
 
 }  // namespace relevo::cli::service

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "cli/plans/service/carry_over.hpp"
+#include "cli/plans/service/mirror_writer.hpp"
 #include "cli/plans/service/ownership.hpp"
 #include "cli/plans/service/removal.hpp"
 #include "common/health/timing.hpp"
@@ -23,6 +24,7 @@
 #include "resmgr/edit/virtual_addresses.hpp"
 #include "resmgr/model/file_sync_attributes.hpp"
 #include "resmgr/model/kill_after.hpp"
+#include "resmgr/model/mirror_attributes.hpp"
 #include "resmgr/model/service_attribute.hpp"
 #include "resmgr/model/service_units.hpp"
 #include "resmgr/model/start_alone.hpp"
@@ -72,6 +74,7 @@ class ServiceWriter {
   void write() {
     for (const auto& id : current_.parts()) edit::vip::remove_by_id(element(id), id + temporary_set_suffix);
     edit::vip::remove_by_id(element(current_.group_id), current_.group_id + temporary_set_suffix);
+    end_conversion(draft_.document(), current_);
     is_disabled_ = !current_.units.empty() && evaluated(element(current_.unit_id)).is_disabled();
     if (current_.is_changing && !is_disabled_) set_clone_colocations(draft_.document(), current_, "INFINITY");
     write_group();
@@ -344,12 +347,25 @@ class ServiceWriter {
   void write_file_system() {
     const auto& mount = wanted_.file_system;
     if (!mount) return;
+    if (wanted_.mirror) return write_mirror(mount->directory);
     const Pairs parameters{{"device", mount->device}, {"directory", mount->directory}, {"fstype", mount->type}};
     if (!current_.file_system_id.empty())
       return keep(current_.file_system_id, mount == current_.definition.file_system ? Pairs() : parameters);
     // The start includes fsck, which replays the journal after a power loss.
     const auto primitive = write_primitive(group_, wanted_.name + "-filesystem", {"ocf", "heartbeat", "Filesystem"},
                                            parameters, recovery_meta(wanted_), {"120s", "120s", "40s", "20s"});
+    place_before(group_, primitive, [&](const auto& id) { return is_listed(unit_ids_, id); });
+  }
+
+  void write_mirror(const std::string& directory) {
+    if (current_.mirror_id.empty())
+      std::ranges::move(write_mirror_clone(draft_, wanted_, id_of(group_)), std::back_inserter(new_constraints_));
+    else
+      set_meta(element(current_.mirror_id), {{model::mirror_attribute, wanted_.mirror->device}});
+    if (!current_.file_system_id.empty()) return keep(current_.file_system_id, {});
+    const auto primitive = write_primitive(group_, wanted_.name + "-filesystem", {"ocf", "relevo", model::mirror_mount_agent},
+                                           {{"resource", wanted_.mirror->name}, {"directory", directory}},
+                                           recovery_meta(wanted_), {"300s", "120s", "40s", "20s"});
     place_before(group_, primitive, [&](const auto& id) { return is_listed(unit_ids_, id); });
   }
 

@@ -1,12 +1,15 @@
 // Summarizes the scheduler's input and the forecast. All rules about quorum, fencing and promotion are the forecast's.
 #include "cli/plans/update/cluster_facts.hpp"
 
+#include "common/message/codes/mirror.hpp"
 #include "common/message/codes/update.hpp"
 #include "resmgr/forecast/active_instances.hpp"
 #include "resmgr/forecast/forecast.hpp"
 #include "resmgr/forecast/known_defects.hpp"
+#include "resmgr/forecast/mirror_check.hpp"
 #include "resmgr/forecast/readiness.hpp"
 #include "resmgr/scheduler/scores/instance_scores.hpp"
+#include "resmgr/takeover/mirrors.hpp"
 
 namespace relevo::cli::update {
 namespace {
@@ -18,6 +21,9 @@ bool is_blocked(const std::optional<takeover::Judgment>& defect) {
 
 Assessment assess_drain(const cib::Document& document, const forecast::Conditions& conditions,
                         const forecast::Running& running, const std::string& node, bool stops) {
+  if (const auto kept = forecast::check_mirrors_without(document, conditions.now, {node}, forecast::MirrorScope::all);
+      !kept)
+    return {kept.error().reason};
   std::vector<forecast::SimulatedEvent> events{{forecast::EventKind::standby, node}};
   if (stops) events.push_back({forecast::EventKind::stop, node});
   const auto outcome = forecast::predict(document, conditions, events);
@@ -111,6 +117,8 @@ ClusterFacts read_facts(const cib::Document& document, const forecast::Condition
     if (!instance.is_managed && facts.obstacle.empty())
       facts.obstacle = msg::update::unmanaged(instance.primitive, instance.host);
   }
+  for (const auto& mirror : takeover::mirrors(cluster))
+    if (!mirror.warning().empty()) facts.mirror_problem = msg::mirror::not_ready(mirror.summary());
   if (!cluster.quorum && facts.obstacle.empty()) facts.obstacle = msg::update::no_quorum();
   if (cluster.options.maintenance) facts.obstacle = msg::update::cluster_in_maintenance();
   for (const auto& one : cluster.fail_counts)

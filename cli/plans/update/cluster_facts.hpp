@@ -33,6 +33,7 @@ struct ClusterFacts {
   /// Predicts the standby of a node. With `stops`, it also predicts the stop of its daemons.
   std::function<Assessment(const std::string& node, bool stops)> assess{};
   UserMessage witness_problem{};  ///< set while the cluster has a witness that one of the nodes could not claim
+  UserMessage mirror_problem{};   ///< set while a DRBD resource has only one current copy
 };
 
 /// Returns `running` without the fence devices, and without the primitives that `services` lacks.

@@ -174,6 +174,7 @@ class Stepper {
       return wait(msg::update::still_in_standby(run_.current));
     }
     if (const auto id = first_service_not(is_complete)) return wait(msg::update::instances_missing(*id));
+    if (!cluster_.mirror_problem.empty()) return wait(cluster_.mirror_problem);
     is_settled() ? enter(Phase::done) : wait(msg::update::cluster_busy());
   }
 

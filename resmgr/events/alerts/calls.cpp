@@ -12,6 +12,7 @@
 #include "resmgr/events/alerts/builtin.hpp"
 #include "resmgr/model/comparison_attributes.hpp"
 #include "resmgr/model/file_sync_attributes.hpp"
+#include "resmgr/model/mirror_attributes.hpp"
 #include "resmgr/model/pacemaker_version.hpp"
 #include "resmgr/scheduler/input/attribute_sets.hpp"
 
@@ -36,12 +37,14 @@ std::string_view kind_name(Kind kind) {
 
 /// Returns whether the alert's `select` filter accepts the event.
 /// Without a filter, or with an empty one, all events except attribute changes are accepted.
-/// A problem with the witness or a certificate is an attribute too, but it can spoil a failover, so it needs no filter.
+/// A problem with the witness, a certificate or a mirror is an attribute too. It can spoil a failover, so it needs no
+/// filter.
 bool selects(const pugi::xml_node& alert, const Event& event) {
   const auto select = alert.child("select");
   if (!xml::first_element(select))
     return event.kind != Kind::attribute || event.variables.at("attribute_name") == cib::witness_notice ||
            event.variables.at("attribute_name") == model::certificate_alert_attribute ||
+           event.variables.at("attribute_name") == model::mirror_alert_attribute ||
            event.variables.at("attribute_name") == model::renewal_alert_attribute;
   constexpr const char* elements[] = {"select_nodes", "select_fencing", "select_resources", "select_attributes"};
   const auto wanted = select.child(elements[static_cast<std::size_t>(event.kind)]);

@@ -17,6 +17,7 @@
 #include "resmgr/events/log/inverse_patch.hpp"
 #include "resmgr/events/log/legacy_text.hpp"
 #include "resmgr/manifest/state/present_state.hpp"
+#include "resmgr/model/mirror_attributes.hpp"
 #include "resmgr/model/service_attribute.hpp"
 
 namespace relevo::events {
@@ -157,13 +158,13 @@ class ChangeStack {
 /// Returns the name of a remaining service that loses its file system, or an empty string. The cluster would unmount
 /// a deleted file system while the units still write to it.
 std::string service_losing_file_system(const cib::Document& before, const cib::Document& after) {
-  const auto services_with = [](const cib::Document& document, const char* path) {
+  const auto services_with = [](const cib::Document& document, const std::string& path) {
     std::set<std::string> names;
-    for (const auto& found : document.section("resources").select_nodes(path))
+    for (const auto& found : document.section("resources").select_nodes(path.c_str()))
       names.insert(cib::ResourceView(found.node()).own_meta(model::service_attribute));
     return names;
   };
-  const auto* file_systems = ".//primitive[@type='Filesystem']";
+  const auto file_systems = fmt::format(".//primitive[@type='Filesystem' or @type='{}']", model::mirror_mount_agent);
   for (const auto& name : services_with(before, file_systems))
     if (!name.empty() && !services_with(after, file_systems).contains(name) &&
         services_with(after, ".//primitive[@class='systemd']").contains(name))

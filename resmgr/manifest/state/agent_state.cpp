@@ -12,6 +12,7 @@
 #include "resmgr/model/cluster_options.hpp"
 #include "resmgr/model/digest.hpp"
 #include "resmgr/model/instance_name.hpp"
+#include "resmgr/model/mirror_attributes.hpp"
 
 namespace relevo::manifest {
 namespace {
@@ -121,7 +122,7 @@ bool is_temporary_constraint(const Key& key) {
 bool is_drbd_constraint(const Object& object) {
   const auto& id = object.key.name;
   if (!has_tag(object.element, {"rsc_location"})) return false;
-  if (id.starts_with("drbd-fence-by-handler-")) return true;
+  if (id.starts_with(model::drbd_constraint_prefix)) return true;
   // With --id-prefix, the handler is recognized by the IDs that it derives from the prefix.
   const std::string resource = object.element.attribute("rsc").value();
   if (!id.ends_with("-" + resource)) return false;

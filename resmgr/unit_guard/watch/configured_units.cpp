@@ -10,6 +10,7 @@
 #include "resmgr/model/kill_after.hpp"
 #include "resmgr/model/service_attribute.hpp"
 #include "resmgr/model/service_units.hpp"
+#include "resmgr/model/storage_agents.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 #include "resmgr/scheduler/input/evaluated.hpp"
 #include "resmgr/takeover/local_data.hpp"
@@ -54,12 +55,32 @@ std::string next_unit_of(const pugi::xml_node& primitive) {
   return {};
 }
 
+bool is_mount(const pugi::xml_node& primitive) { return model::is_mount_agent(xml::attribute_or(primitive, "type")); }
+
+/// Returns the value of ConfiguredUnit::mount_point.
+std::string mount_point_of(const pugi::xml_node& unit) {
+  const auto service = cib::ResourceView(unit).own_meta(model::service_attribute);
+  const auto is_temporary = [](const pugi::xml_node& set) {
+    return xml::attribute_or(set, "id").ends_with(model::temporary_set_suffix);
+  };
+  // Only a member of the group that starts earlier is certain to be mounted.
+  for (auto one = unit.previous_sibling("primitive"); one; one = one.previous_sibling("primitive")) {
+    if (service.empty() || std::string_view(unit.parent().name()) != "group" || !is_mount(one) ||
+        cib::ResourceView(one).own_meta(model::service_attribute) != service)
+      continue;
+    const auto directories = scheduler::possible_parameters(one, "directory");
+    // The update sets the assertion itself, because it may have to revert it.
+    const bool is_known = directories.size() == 1 && !one.find_child(is_temporary);
+    return is_known && can_assert_mount(directories.front()) ? directories.front() : "";
+  }
+  return {};
+}
+
 /// Returns the value of ConfiguredUnit::kill_after.
 std::optional<Duration> kill_after_of(const pugi::xml_node& primitive, LocalTime now) {
   const auto time = parse_duration(scheduler::EvaluatedResource(primitive, now).meta(model::kill_after_attribute));
   // The administrator can add a file system to the group without `relevo service update`.
-  const bool has_file_system = std::string_view(primitive.parent().name()) == "group" &&
-                               primitive.parent().find_child_by_attribute("primitive", "type", "Filesystem");
+  const bool has_file_system = std::string_view(primitive.parent().name()) == "group" && primitive.parent().find_child(is_mount);
   if (!time || *time <= 0s || has_file_system) return std::nullopt;
   return *time;
 }
@@ -92,6 +113,7 @@ void add_primitive(const pugi::xml_node& primitive, const Primitives& checks, Lo
   if (!unit.is_guarded) return;
   unit.next_unit = next_unit_of(primitive);
   unit.kill_after = kill_after_of(primitive, now);
+  unit.mount_point = mount_point_of(primitive);
 }
 
 void add_resources(const pugi::xml_node& parent, Primitives& primitives) {
@@ -128,11 +150,13 @@ ConfiguredUnits configured_units(const cib::Document& document, LocalTime now) {
 
 Requirements requirements_of(const ConfiguredUnits& units) {
   Requirements required;
-  for (const auto& [name, unit] : units)
+  for (const auto& [name, unit] : units) {
     if (unit.is_guarded)
       add_guards(required.guards, unit.members, unit.files_unit);
     else
       required.plain_units.insert(name);
+    if (!unit.mount_point.empty()) required.mounts[unit.mount_point].push_back(unit.members);
+  }
   return required;
 }
 

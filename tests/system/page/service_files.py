@@ -1,4 +1,4 @@
-"""The web UI shows the declared files of a service, and each node's revision.
+"""The web UI shows the declared files of a service, and each node's revision. It also shows both copies of a mirror.
 
 The browser gets a generated list of services, so that every state appears. services.py declares files in a real cluster.
 """
@@ -65,12 +65,20 @@ def check_states(browser: Chromium) -> None:
         inspect(browser, f"service-files-{language}")
 
 
+def check_mirror(browser: Chromium) -> None:
+    copies = [{"node": "nodo1", "state": "current", "percent": 100}, {"node": "nodo2", "state": "synchronizing", "percent": 40}]
+    show(browser, [service("database", mirror={"resource": "database-mirror", "device": "/dev/vdb", "redundant": False, "split": False, "copies": copies})])
+    text = browser.text(FILE_PANEL.replace("files", "mirrors"))
+    expect("nodo1: Current" in text and "nodo2: Synchronizing, 40% done" in text, "both copies of a mirror appear in words, with the progress")
+
+
 def test() -> None:
     with cluster("chromium", "curl") as (lab, key), Chromium(f"{lab.name}-client", key, DESKTOP) as browser:
         reading.log_in(browser, OWN)
         browser.run(REPLACE_SERVICES)
         show(browser, [service("earlier-release"), service("plain", files=[], file_revisions=[])])
         expect(not browser.text(FILE_PANEL), "services without declared files, or from an earlier release, are listed without the panel")
+        check_mirror(browser)
         check_states(browser)
         expect(browser.problems == [], f"the page reports no error {browser.problems or ''}")
 

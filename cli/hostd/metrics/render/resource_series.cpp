@@ -8,6 +8,7 @@
 #include "resmgr/model/instance_name.hpp"
 #include "resmgr/takeover/comparison_findings.hpp"
 #include "resmgr/takeover/local_data.hpp"
+#include "resmgr/takeover/mirrors.hpp"
 
 namespace relevo::cli::hostd::metrics {
 namespace {
@@ -114,6 +115,22 @@ void write_certificate_series(Writer& out, const Scrape& scrape, const ClusterSt
   for (const auto& [key, expiry] : expiries) out.add({{"resource", key.first}, {"path", key.second}}, expiry);
 }
 
+void write_mirror_series(Writer& out, const Scrape& scrape, const ClusterState& cluster) {
+  const auto mirrors = takeover::mirrors(cluster);
+  out.gauge("mirror_redundant", "Whether two copies of the DRBD resource are current and connected.");
+  for (const auto& one : mirrors) out.add({{"resource", one.resource}}, one.is_redundant());
+  out.gauge("mirror_copy_state", "The state of the copy on this host. The value is always 1.");
+  for (const auto& one : mirrors)
+    for (const auto& copy : one.copies)
+      if (copy.node == scrape.local_node)
+        out.add({{"resource", one.resource}, {"state", takeover::copy_state_name(copy.state)}}, 1);
+  out.gauge("mirror_sync_ratio", "The progress of the synchronization of the copy on this host, while one runs.");
+  for (const auto& one : mirrors)
+    for (const auto& copy : one.copies)
+      if (copy.node == scrape.local_node && copy.state == takeover::CopyState::synchronizing)
+        out.add({{"resource", one.resource}}, copy.percent / 100.0);
+}
+
 }  // namespace
 
 void write_resource_series(Writer& out, const Scrape& scrape, const ClusterState& cluster,
@@ -148,6 +165,7 @@ void write_resource_series(Writer& out, const Scrape& scrape, const ClusterState
     out.add({{"resource", id}}, found == scrape.events.failures.end() ? 0 : found->second);
   }
   write_certificate_series(out, scrape, cluster, resources);
+  write_mirror_series(out, scrape, cluster);
   write_check_series(out, scrape, cluster);
   write_failover_series(out, scrape.events, resources);
   write_operation_series(out, scrape.statistics, resources);

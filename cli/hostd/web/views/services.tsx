@@ -16,6 +16,7 @@ import { Told } from "../parts/told";
 import { app, change, may } from "../store";
 import { meaning, say, type Word } from "../words";
 import { FilePanel } from "./service_files";
+import { MirrorPanel } from "./service_mirrors";
 import { moveTargets, openEditForm, openMoveForm } from "./service_form";
 
 /** The server ends each wait according to the timeouts of the units, which can be hours. */
@@ -78,6 +79,7 @@ export function ServicePanel() {
           may("operating") && actionColumn(buttons),
         ]} />
       </Panel>
+      <MirrorPanel services={services} />
       <FilePanel services={services} />
     </Fragment>
   );

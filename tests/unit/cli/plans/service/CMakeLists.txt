@@ -1,3 +1,3 @@
-relevo_test(unit_cli_plans_service SOURCES test_lifecycle.cpp test_ownership.cpp test_service.cpp test_start_problems.cpp test_unit_set.cpp
+relevo_test(unit_cli_plans_service SOURCES test_lifecycle.cpp test_mirror.cpp test_ownership.cpp test_service.cpp test_start_problems.cpp test_unit_set.cpp
   DEPS relevo_cli_plans_service
   relevo_resmgr_cib_attributes relevo_resmgr_unit_guard_watch nlohmann_json::nlohmann_json)

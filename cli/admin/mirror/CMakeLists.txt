@@ -1,0 +1,3 @@
+relevo_library(cli_admin_mirror SHELL DEPS relevo_cli_admin_cluster relevo_cli_admin_signing relevo_cli_diagnosis_doctor
+  relevo_cli_plans_mirror relevo_cli_plans_service relevo_cli_supervisor relevo_cli_support relevo_common_io
+  relevo_resmgr_unit_guard_host nlohmann_json::nlohmann_json)

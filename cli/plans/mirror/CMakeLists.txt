@@ -1,0 +1,2 @@
+relevo_library(cli_plans_mirror PURE DEPS relevo_cli_hostd_protocol relevo_common_base relevo_resmgr_model relevo_resmgr_takeover
+  nlohmann_json::nlohmann_json)

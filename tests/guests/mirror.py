@@ -1,0 +1,275 @@
+"""Tests `relevo service add --mirror` with PostgreSQL and MariaDB on two guests. Run `make deb` first.
+
+The guests have only the packages relevo, relevo-hostd and drbd-utils besides the databases. A client commits numbered rows
+during all faults, and must find each acknowledged row afterward.
+"""
+import argparse
+import contextlib
+import time
+from collections.abc import Callable
+
+from guest import Guest
+from image import need_guest_tools
+from labkit import expect, main, wait_until
+from mirror_cluster import (MARIADB, POSTGRESQL, SMALL_DISK, SPARE_DISK, Mirrored, boot_and_join, database_servers, expect_refusal,
+                            lose_power)
+from skips import need_program
+from storage_cluster import CLUSTER_LINK, LIMIT, REPLICATION_LINK, Cluster, Status, wait_for_node, wait_until_idle
+from tutorial import Administrator
+
+ONLY_COPY = "only current copy"
+
+
+class Run:
+    """Between two faults, both copies are current, and the database runs on the guest `active`."""
+
+    def __init__(self, cluster: Cluster, service: Mirrored, outage: int) -> None:
+        self.cluster, self.service, self.name, self.outage = cluster, service, service.name, outage
+        self.active = cluster.guests[0]
+
+    @property
+    def passive(self) -> Guest:
+        return self.cluster.peer_of(self.active)
+
+    def settle(self) -> None:
+        self.active = self.service.wait_until_redundant(self.active)
+        self.service.expect_no_loss()
+
+    def serve_alone(self, survivor: Guest) -> None:
+        self.active = self.service.wait_for_service(survivor)
+        self.service.expect_no_loss()
+
+    def expect_fenced(self, *guests: Guest) -> None:
+        fenced = self.cluster.switch.fenced
+        expect(set(fenced) <= {guest.name for guest in guests}, f"no healthy node was fenced: {fenced}")
+        fenced.clear()
+
+    def set_links(self, cut: bool) -> None:
+        for link in (CLUSTER_LINK, REPLICATION_LINK):
+            self.cluster.set_link(link, cut)
+
+    def move_to(self, target: Guest) -> None:
+        self.active.sh(f"relevo service move {self.name} {target.name}", LIMIT)
+        self.settle()
+        expect(self.active is target, f"{self.name} runs on {target.name}")
+
+
+def move(run: Run) -> None:
+    run.move_to(run.passive)
+
+
+def active_loses_power(run: Run) -> None:
+    lost = run.active
+    run.serve_alone(lose_power(run.cluster, lost))
+    boot_and_join(run.cluster, lost)
+    run.expect_fenced(lost)
+
+
+def passive_loses_power(run: Run) -> None:
+    lost = run.passive
+    run.serve_alone(lose_power(run.cluster, lost))
+    run.service.expect_blocked(run.active, f"{lost.name} is offline")
+    boot_and_join(run.cluster, lost)
+    run.expect_fenced(lost)
+
+
+def hang(run: Run) -> None:
+    lost, survivor = run.active, run.passive
+    lost.tell_qemu("stop")
+    wait_for_node(survivor, lost, online="false", unclean="false")
+    run.serve_alone(survivor)
+    boot_and_join(run.cluster, lost)
+    run.expect_fenced(lost)
+
+
+def recover_from_split(run: Run, winner: Guest) -> None:
+    loser = run.cluster.peer_of(winner)
+    wait_until("a node is fenced", lambda: run.cluster.switch.fenced, LIMIT)
+    wait_for_node(winner, loser, online="false", unclean="false")
+    run.serve_alone(winner)
+    run.set_links(cut=False)
+    boot_and_join(run.cluster, loser)
+    run.expect_fenced(loser)
+
+
+def split(run: Run) -> None:
+    """The fence delay lets node1 win. The database begins on node2, so it is fenced while the client writes to it."""
+    winner, loser = run.cluster.guests
+    if run.active is winner:
+        run.move_to(loser)
+    run.set_links(cut=True)
+    recover_from_split(run, winner)
+
+
+def late_fence(run: Run, winner: Guest) -> None:
+    run.cluster.switch.broken = True
+    run.set_links(cut=True)
+    time.sleep(30)
+    before = run.service.writer.acknowledged
+    time.sleep(run.outage)
+    expect(run.service.writer.acknowledged == before, "no commit is acknowledged while neither node can be fenced")
+    run.cluster.switch.cut(run.cluster.peer_of(winner))
+    run.cluster.switch.broken = False
+    recover_from_split(run, winner)
+
+
+def late_fence_of_passive(run: Run) -> None:
+    late_fence(run, run.active)
+
+
+def late_fence_of_active(run: Run) -> None:
+    late_fence(run, run.passive)
+
+
+def lose_both(run: Run, is_stale_first: bool) -> None:
+    stale, current = run.passive, run.active
+    run.serve_alone(lose_power(run.cluster, stale))
+    run.cluster.switch.cut(current)
+    first = stale if is_stale_first else current
+    run.cluster.switch.boot(first)
+    if is_stale_first:
+        wait_until("the cluster starts", lambda: Status(first).node_is(first, online="true"), LIMIT, 3)
+        first.sh("relevo quorum unblock --force", LIMIT)
+        advice = f"relevo service recover {run.name} --keep {stale.name}"
+        wait_until("the status says why the database is stopped", lambda: advice in first.run("relevo status").stdout, LIMIT, 3)
+        wait_until_idle(first)
+        expect("Primary/" not in first.sh("cat /proc/drbd"), "the stale copy is not promoted")
+        expect_refusal(first, advice, "will be lost")
+    boot_and_join(run.cluster, run.cluster.peer_of(first))
+    run.expect_fenced(stale, current)
+
+
+def both_lost_stale_returns_first(run: Run) -> None:
+    lose_both(run, is_stale_first=True)
+
+
+def both_lost_current_returns_first(run: Run) -> None:
+    lose_both(run, is_stale_first=False)
+
+
+def expect_protection(run: Run, cause: str) -> None:
+    run.service.expect_blocked(run.active, cause)
+    for command in (f"service move {run.name}", f"node standby {run.active.name}", "cluster stop", "cluster update --reboot never --run true"):
+        expect_refusal(run.active, f"relevo {command}", ONLY_COPY)
+
+
+def failed_disk(run: Run) -> None:
+    """The new disk synchronizes slowly, so that the test sees that state."""
+    broken = run.active
+    broken.tell_qemu("human-monitor-command", **{"command-line": "drive_del vdb"})
+    run.service.wait_for_copy(broken, broken, "failed")
+    run.service.expect_no_loss()
+    wait_until("the database moves to the disk that works", lambda: run.service.listed_on(broken)["node"] != broken.name, LIMIT, 3)
+    run.serve_alone(broken)
+    expect_protection(run, f"the disk of {broken.name} has failed")
+    command = f"relevo service update {run.name} --mirror"
+    expect(command in broken.run("relevo status").stdout, "the status names the command")
+    expect("has failed" in broken.sh("relevo attrd_updater --query --name relevo-mirror-problem"), "the node raises an alert")
+    expect_refusal(run.active, f"{command} {SMALL_DISK} --yes", "needs at least")
+    broken.sh("sed -i 's/^common {/& disk { c-max-rate 250k; }/' /etc/drbd.d/global_common.conf")
+    run.active.sh(f"{command} {SPARE_DISK} --yes", LIMIT)
+    run.service.wait_for_copy(run.active, broken, "synchronizing")
+    expect_protection(run, f"{broken.name} is synchronizing")
+    broken.sh(f"sed -i 's/ disk {{ c-max-rate 250k; }}//' /etc/drbd.d/global_common.conf; drbdadm adjust {run.name}; sync")
+    run.settle()
+    run.move_to(broken)
+
+
+def split_brain(run: Run) -> None:
+    """Only a person can cause one. The writes on the standby are those of that person, and not of the client."""
+    standby = run.passive
+    standby.sh(f"relevo node maintenance {standby.name}; drbdadm disconnect {run.name}")
+    run.service.wait_for_writes()
+    standby.sh(f"""drbdadm disk-options --fencing=dont-care {run.name}; drbdadm primary --force {run.name}
+        dd if=/dev/zero of=/dev/drbd/by-res/{run.name}/0 bs=1M count=4 oflag=direct; udevadm settle; drbdadm secondary {run.name}
+        drbdadm adjust {run.name}; relevo node unmaintenance {standby.name}""")
+    run.active.sh(f"drbdadm adjust {run.name}")
+    command = f"relevo service recover {run.name} --keep {run.active.name}"
+    wait_until("the status names the command", lambda: command in standby.run("relevo status").stdout, LIMIT, 3)
+    run.service.expect_blocked(run.active, "split-brain")
+    expect_refusal(standby, command, f"written on {standby.name}")
+    standby.sh(f"{command} --yes", LIMIT)
+    run.settle()
+    run.move_to(standby)
+
+
+def cluster_update(run: Run) -> None:
+    run.active.sh("relevo cluster update --reboot never --run true", 3 * LIMIT)
+
+
+def stop_and_start(run: Run) -> None:
+    guest = run.active
+    guest.sh(f"relevo service stop {run.name}", LIMIT)
+    listed = run.service.listed_on(guest)
+    expect(listed["state"] == "disabled" and listed["node"] == guest.name and listed["mirror"]["redundant"],
+           "a stop keeps the mirror and the address")
+    guest.sh(f"relevo service start {run.name}; relevo service update {run.name} --stop-timeout 10min", LIMIT)
+
+
+def reinstallation(run: Run) -> None:
+    """mariadb-install-db is what the package runs. It creates an empty database below the standby's mount point."""
+    standby, database = run.passive, run.service.database
+    standby.sh("mariadb-install-db --user=mysql --skip-test-db >/dev/null; test -d /var/lib/mysql/mysql", LIMIT)
+    expect_refusal(standby, "relevo service override mariadb; systemctl start mariadb", "Assertion failed")
+    standby.sh("relevo service override mariadb --end")
+    expect_refusal(standby, "relevo service update mariadb --device none", "has a mirror")
+    run.move_to(standby)
+    expect("INSERT INTO `earlier`" in standby.sh("mariadb-dump --all-databases | grep -o '^INSERT INTO `earlier`'"), "mariadb-dump works")
+    expect("&& mount " in standby.sh("relevo service remove mariadb", LIMIT), "a removal says how to mount a disk")
+    expect_refusal(standby, "systemctl start mariadb", "Assertion failed")
+    expect_refusal(standby, f"relevo service add mariadb --vip {database.address} --yes", "starts only while")
+    expect("Nothing will be copied" in standby.sh(database.add_command, LIMIT), "the original command uses the mirror again")
+
+
+Fault = Callable[[Run], None]
+FIRST_FAULTS: list[Fault] = [move, active_loses_power, passive_loses_power]
+FAULTS: dict[str, list[Fault]] = {
+    "postgresql": [*FIRST_FAULTS, hang, split, both_lost_stale_returns_first, both_lost_current_returns_first, stop_and_start,
+                   cluster_update, split_brain, failed_disk],
+    "mariadb": [*FIRST_FAULTS, reinstallation],
+}
+SLOW_FAULTS: list[Fault] = [late_fence_of_passive, late_fence_of_active]
+
+
+def convert(cluster: Cluster, service: Mirrored) -> None:
+    first = cluster.guests[0]
+    first.sh(service.database.fill, LIMIT)
+    if service.database is POSTGRESQL:
+        admin = Administrator(cluster.run_on_host)
+        admin.open("tutorial-drbd.md")
+        admin.run_through("relevo service add")
+        service.wait_until_redundant(first)
+        admin.finish()
+    else:
+        first.sh(service.database.add_command, 2 * LIMIT)
+    service.expect_earlier_rows()
+
+
+def test() -> None:
+    names = sorted({fault.__name__ for faults in (*FAULTS.values(), SLOW_FAULTS) for fault in faults})
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("database", choices=FAULTS)
+    parser.add_argument("--only", nargs="+", choices=names, metavar="FAULT", help="inject only these: " + " ".join(names))
+    parser.add_argument("--outage", type=int, default=900, metavar="SECONDS", help="how long fencing is broken before a late fence")
+    options = parser.parse_args()
+    need_guest_tools()
+    database = POSTGRESQL if options.database == "postgresql" else MARIADB
+    need_program(database.client[0], f"{database.name}-client")
+    faults = FAULTS[database.name]
+    if options.only:
+        faults = [fault for fault in (*faults, *SLOW_FAULTS) if fault.__name__ in options.only]
+    with database_servers() as cluster, contextlib.ExitStack() as cleanup:
+        service = Mirrored(cluster, database)
+        convert(cluster, service)
+        cleanup.enter_context(service.writer)
+        run = Run(cluster, service, options.outage)
+        run.settle()
+        for fault in faults:
+            print(f"---- {fault.__name__}", flush=True)
+            fault(run)
+            run.settle()
+            run.expect_fenced()
+
+
+if __name__ == "__main__":
+    main(test)
