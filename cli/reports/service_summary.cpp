@@ -28,7 +28,7 @@ struct SummaryEntry {
   bool is_service = true;
   std::vector<std::string> members{};  ///< the resources that neither the name nor the addresses reveal
   std::string revisions{};             ///< of the declared files
-  std::string mirror{};  ///< the state of its copies, if they are both current
+  std::string mirror{};                ///< the state of its copies, if they are both current
 };
 
 /// The entries so far, and the primitives that they cover.

@@ -125,7 +125,7 @@ void mask_status(const cib::Document& document, const cib::Document& view, const
     else if (hides_parameters &&
              (name == model::takeover_attribute || name == cib::unit_notice || name == model::comparison_attribute ||
               name == model::certificate_alert_attribute || name == model::renewal_alert_attribute ||
- name == model::mirror_states_attribute || name == model::mirror_alert_attribute))
+              name == model::mirror_states_attribute || name == model::mirror_alert_attribute))
       found.parent().remove_child(found.node());
   }
 }

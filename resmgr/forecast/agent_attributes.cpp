@@ -77,7 +77,8 @@ bool writes_no_attribute(const scheduler::PlannedResource& resource) {
   constexpr std::array<std::string_view, 5> types{"IPaddr2", "IPaddr", "Route", "Dummy", "healthcheck"};
   const bool is_packaged =
       resource.provider == "heartbeat" || resource.provider == "pacemaker" || resource.provider == "relevo";
-  return model::is_fence_class(resource.standard) || (is_packaged && (model::is_mount_agent(resource.type) || std::ranges::count(types, resource.type) > 0));
+  return model::is_fence_class(resource.standard) ||
+         (is_packaged && (model::is_mount_agent(resource.type) || std::ranges::count(types, resource.type) > 0));
 }
 
 std::set<std::string> attributes_of_known_agents(const scheduler::ClusterState& cluster) {

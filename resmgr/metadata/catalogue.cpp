@@ -111,7 +111,10 @@ Result<io::ChildSpec> ocf_call(const Run& run, std::map<std::string, std::string
   operation.parameters = std::move(parameters);
   const auto root = io::find_root(run.root).prefix;
   io::ChildSpec spec{*program, {run.action}, {}};
-  const executor::CoreOptions options{.node_name = "", .node_id = "", .environment = executor::host_variables(root, io::installation().links), .agent_root = io::installation().agents};
+  const executor::CoreOptions options{.node_name = "",
+                                      .node_id = "",
+                                      .environment = executor::host_variables(root, io::installation().links),
+                                      .agent_root = io::installation().agents};
   spec.environment = executor::agent_environment(operation, options);
   if (run.trace) spec.environment.insert({{"OCF_TRACE_RA", "1"}, {"OCF_TRACE_FILE", "/dev/stderr"}});
   add_agent_variables(spec.environment, root);

@@ -104,7 +104,8 @@ UserMessage mirror_advice(const Mirror& mirror) {
     return is_own ? text::wait_or_force(mirror.service, stale->node) : text::wait_for_peer();
   }
   if (const auto* copy = first(CopyState::failed))
-    return is_own ? text::replace_disk(copy->node, mirror.service) : text::replace_disk_by_hand(copy->node, mirror.name);
+    return is_own ? text::replace_disk(copy->node, mirror.service)
+                  : text::replace_disk_by_hand(copy->node, mirror.name);
   if (const auto* copy = first(CopyState::stopped); copy != nullptr && copy->is_expected && is_own)
     return text::initialize_if_replaced(copy->node, mirror.service);
   const bool all_run = std::ranges::all_of(mirror.copies, [](const auto& one) { return one.drbd.has_value(); });

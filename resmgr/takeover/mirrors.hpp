@@ -41,8 +41,8 @@ struct MirrorCopy {
 
 /// A resource of the agent ocf:linbit:drbd.
 struct Mirror {
-  std::string resource;  ///< the ID of the primitive
-  std::string name{};    ///< in DRBD's configuration
+  std::string resource;   ///< the ID of the primitive
+  std::string name{};     ///< in DRBD's configuration
   std::string service{};  ///< set if `relevo service --mirror` has created the resource
   std::vector<MirrorCopy> copies{};
   std::string constraint{};  ///< the ID of the constraint that DRBD's handler has placed, or empty

@@ -1,9 +1,9 @@
 // Writes and reads the text of a guard. Source: systemd.unit(5).
 #include "resmgr/unit_guard/guard.hpp"
 
-#include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <algorithm>
 
 #include "common/base/text.hpp"
 #include "resmgr/model/unit_name.hpp"

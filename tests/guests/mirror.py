@@ -121,20 +121,26 @@ def late_fence_of_active(run: Run) -> None:
     late_fence(run, run.passive)
 
 
+def boot_alone(run: Run, stale: Guest) -> None:
+    run.cluster.switch.boot(stale)
+    wait_until("the cluster starts", lambda: Status(stale).node_is(stale, online="true"), LIMIT, 3)
+    stale.sh("relevo quorum unblock --force", LIMIT)
+    advice = f"relevo service recover {run.name} --keep {stale.name}"
+    wait_until("the status says why the database is stopped", lambda: advice in stale.run("relevo status").stdout, LIMIT, 3)
+    wait_until_idle(stale)
+    expect("Primary/" not in stale.sh("cat /proc/drbd"), "the stale copy is not promoted")
+    expect_refusal(stale, advice, "will be lost")
+
+
 def lose_both(run: Run, is_stale_first: bool) -> None:
     stale, current = run.passive, run.active
     run.serve_alone(lose_power(run.cluster, stale))
     run.cluster.switch.cut(current)
     first = stale if is_stale_first else current
-    run.cluster.switch.boot(first)
     if is_stale_first:
-        wait_until("the cluster starts", lambda: Status(first).node_is(first, online="true"), LIMIT, 3)
-        first.sh("relevo quorum unblock --force", LIMIT)
-        advice = f"relevo service recover {run.name} --keep {stale.name}"
-        wait_until("the status says why the database is stopped", lambda: advice in first.run("relevo status").stdout, LIMIT, 3)
-        wait_until_idle(first)
-        expect("Primary/" not in first.sh("cat /proc/drbd"), "the stale copy is not promoted")
-        expect_refusal(first, advice, "will be lost")
+        boot_alone(run, stale)
+    else:
+        run.cluster.switch.boot(current)
     boot_and_join(run.cluster, run.cluster.peer_of(first))
     run.expect_fenced(stale, current)
 
@@ -145,6 +151,27 @@ def both_lost_stale_returns_first(run: Run) -> None:
 
 def both_lost_current_returns_first(run: Run) -> None:
     lose_both(run, is_stale_first=False)
+
+
+def forced_recovery(run: Run) -> None:
+    """The client commits nothing while only the lost node is current, so it must lose nothing."""
+    stale, lost = run.passive, run.active
+    with run.service.writer.paused():
+        lose_power(run.cluster, stale)
+        wait_until("DRBD's handler adds its constraint", lambda: "handler" in lost.sh("relevo cibadmin --query --scope constraints"), LIMIT, 3)
+        # These changes give the lost node the later configuration.
+        lost.sh("for number in 1 2 3 4 5; do relevo node attribute node1 rack=$number; done; sync")
+        run.cluster.switch.cut(lost)
+        boot_alone(run, stale)
+        stale.sh(f"relevo service recover {run.name} --keep {stale.name} --yes", LIMIT)
+    run.serve_alone(stale)
+    boot_and_join(run.cluster, lost)
+    command = f"relevo service recover {run.name} --keep {stale.name}"
+    wait_until("the status reports the split-brain", lambda: command in lost.run("relevo status").stdout, LIMIT, 3)
+    run.serve_alone(stale)
+    expect(run.active is stale, "the return of the other node does not revoke the decision")
+    lost.sh(f"{command} --yes", LIMIT)
+    run.expect_fenced(stale, lost)
 
 
 def expect_protection(run: Run, cause: str) -> None:
@@ -225,7 +252,7 @@ Fault = Callable[[Run], None]
 FIRST_FAULTS: list[Fault] = [move, active_loses_power, passive_loses_power]
 FAULTS: dict[str, list[Fault]] = {
     "postgresql": [*FIRST_FAULTS, hang, split, both_lost_stale_returns_first, both_lost_current_returns_first, stop_and_start,
-                   cluster_update, split_brain, failed_disk],
+                   cluster_update, forced_recovery, split_brain, failed_disk],
     "mariadb": [*FIRST_FAULTS, reinstallation],
 }
 SLOW_FAULTS: list[Fault] = [late_fence_of_passive, late_fence_of_active]

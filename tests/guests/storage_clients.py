@@ -1,8 +1,10 @@
 """Clients that write numbered lines to a storage service from the client host of a lab, and read them back."""
 import abc
+import contextlib
 import subprocess
 import threading
 import time
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -37,6 +39,14 @@ class Writer(abc.ABC):
     def __exit__(self, *_: Any) -> None:
         self.stopping.set()
         self.thread.join()
+
+    @contextlib.contextmanager
+    def paused(self) -> Iterator[None]:
+        self.__exit__()
+        yield
+        self.stopping.clear()
+        self.thread = threading.Thread(target=self.keep_writing)
+        self.thread.start()
 
     @abc.abstractmethod
     def write(self, number: int) -> None:

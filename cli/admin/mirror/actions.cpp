@@ -45,7 +45,8 @@ std::string stable_name(const std::string& device) {
   for (const auto* directory : {"/dev/disk/by-id", "/dev/disk/by-partuuid", "/dev/disk/by-path"}) {
     std::vector<std::string> links;
     for (fs::directory_iterator at(directory, error), end; !error && at != end; at.increment(error))
-      if (fs::canonical(at->path(), ignored) == target && is_plain_path(at->path().string())) links.push_back(at->path().string());
+      if (fs::canonical(at->path(), ignored) == target && is_plain_path(at->path().string()))
+        links.push_back(at->path().string());
     if (!links.empty()) return std::ranges::min(links);
   }
   return device;
@@ -62,7 +63,9 @@ class NodeActions {
         break;
       case Action::guard:
         // DRBD must not connect the disk of an earlier attempt to a new one.
-        return assert_mount(order_.settings.directory).and_then([this] { return before_.is_in_use() ? Status() : take_down(); });
+        return assert_mount(order_.settings.directory).and_then([this] {
+          return before_.is_in_use() ? Status() : take_down();
+        });
       case Action::initialize:
         return initialize();
       case Action::copy:
@@ -102,7 +105,8 @@ class NodeActions {
 
   [[nodiscard]] Status store() const {
     return store_record().and_then([this] {
-      return io::write_file_durably(resource_path(name_), resource_text(name_, record_, io::installation().links), 0600);
+      return io::write_file_durably(resource_path(name_), resource_text(name_, record_, io::installation().links),
+                                    0600);
     });
   }
 
@@ -116,7 +120,8 @@ class NodeActions {
     return unmount_staging().and_then([this] {
       // udev can hold the device for a moment after an unmount.
       Status done;
-      (void)wait_until([&] { return !drbd_state(name_) || (done = run_command({"drbdsetup", "down", name_})); }, 30s, 1s);
+      (void)wait_until([&] { return !drbd_state(name_) || (done = run_command({"drbdsetup", "down", name_})); }, 30s,
+                       1s);
       return drbd_state(name_) ? done : Status();
     });
   }
@@ -165,14 +170,16 @@ class NodeActions {
     const auto check_writers = [&] { return check_no_writers(directory); };
     return in_order(
         {[this] { return connect(); }, check_writers, tool({"drbdadm", "primary", "--force", name_}),
-         tool({"mkfs.ext4", "-q", "-F", "-T", "default", "-m", "1", "-E", "nodiscard", "-U", record_.settings.id, device}, 0s),
+         tool({"mkfs.ext4", "-q", "-F", "-T", "default", "-m", "1", "-E", "nodiscard", "-U", record_.settings.id,
+               device},
+              0s),
          [&] { return io::make_directories(staging, 0700); }, tool({"mount", "-t", "ext4", device, staging}),
          // MariaDB would take this directory for a database.
          tool({"rmdir", staging + "/lost+found"}), [&] { return copy_directory(directory, staging, bytes); }, unmount,
          // After another mount, the comparison reads the disk and not the cache.
          tool({"mount", "-t", "ext4", "-o", "ro", device, staging}),
-         [&] { return compare_directories(directory, staging, bytes); }, check_writers, unmount,
-         tool({"sync", device}), [this] { return demote(); }});
+         [&] { return compare_directories(directory, staging, bytes); }, check_writers, unmount, tool({"sync", device}),
+         [this] { return demote(); }});
   }
 
   /// Nothing is renamed over an earlier directory, and an empty one is already a suitable mount point.

@@ -58,7 +58,7 @@ void walk_directory(const std::string& path, Directory& found) {
   std::uint64_t entries = 0;
   std::error_code error, ignored;
   for (fs::recursive_directory_iterator at(path, error), end; !error && at != end; at.increment(error)) {
-    struct stat status {};
+    struct stat status{};
     if (::lstat(at->path().c_str(), &status) != 0) continue;
     ++entries;
     if (S_ISREG(status.st_mode)) found.changed_at = std::max<std::int64_t>(found.changed_at, status.st_mtime);
@@ -74,7 +74,7 @@ void walk_directory(const std::string& path, Directory& found) {
 }
 
 std::uint64_t used_bytes(const std::string& path) {
-  struct statvfs status {};
+  struct statvfs status{};
   return ::statvfs(path.c_str(), &status) == 0 ? (status.f_blocks - status.f_bfree) * status.f_frsize : 0;
 }
 
@@ -121,7 +121,7 @@ class Comparison {
 
   /// For a directory, `names` gets its entries.
   bool are_equal(const fs::path& source, const fs::path& target, std::set<fs::path>& names) {
-    struct stat one {}, other {};
+    struct stat one{}, other{};
     if (::lstat(source.c_str(), &one) != 0 || ::lstat(target.c_str(), &other) != 0) return false;
     if (one.st_mode != other.st_mode || one.st_uid != other.st_uid || one.st_gid != other.st_gid ||
         extended_attributes(source) != extended_attributes(target))

@@ -115,7 +115,8 @@ std::string generation_of(const io::Fd& file, std::uint64_t bytes) {
   constexpr std::uint64_t block = 4096;
   constexpr std::size_t uuid_offset = 8, uuid_size = 8, magic_offset = 60, magic_size = 3;
   std::array<std::uint8_t, 64> header{};
-  if (bytes < block || ::pread(file.get(), header.data(), header.size(), static_cast<off_t>(bytes / block * block - block)) < 0 ||
+  if (bytes < block ||
+      ::pread(file.get(), header.data(), header.size(), static_cast<off_t>(bytes / block * block - block)) < 0 ||
       to_hex(&header.at(magic_offset), magic_size) != "837402")
     return {};
   // The lowest bit records the role.
@@ -129,7 +130,7 @@ Device examine_device(const std::string& path, const Survey& node) {
     device.problem = std::move(problem);
     return device;
   };
-  struct stat status {}, recorded {};
+  struct stat status{}, recorded{};
   // This test comes first, because opening another kind of device can have an effect.
   if (::stat(path.c_str(), &status) != 0 || !S_ISBLK(status.st_mode))
     return with_problem(msg::mirror_setup::device_not_a_disk(path));
@@ -139,7 +140,8 @@ Device examine_device(const std::string& path, const Survey& node) {
   const auto state = node.state();
   const bool is_attached = device.is_recorded && state && !state->has_failed_disk();
   // An exclusive open fails while a block device is mounted in any namespace, or is part of another device.
-  device.is_busy = !is_attached && !io::Fd(::open(path.c_str(), O_RDONLY | O_EXCL | O_CLOEXEC)).valid() && errno == EBUSY;
+  device.is_busy =
+      !is_attached && !io::Fd(::open(path.c_str(), O_RDONLY | O_EXCL | O_CLOEXEC)).valid() && errno == EBUSY;
   const io::Fd file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   // The counters and times of the superblock are in its first 512 bytes.
   constexpr off_t superblock_offset = 1024;
@@ -179,8 +181,8 @@ Result<Survey> survey_here(const Order& order) {
   if (survey.record && !order.device.empty() && order.action == Action::survey)
     survey.disk = survey.device.is_recorded ? survey.device : examine_device(survey.record->device, survey);
   const auto& directory = order.settings.directory;
-  survey.directory =
-      examine_directory(directory, !survey.is_in_use() && (order.action == Action::survey || order.action == Action::copy));
+  survey.directory = examine_directory(
+      directory, !survey.is_in_use() && (order.action == Action::survey || order.action == Action::copy));
   if (const auto line = relevo::doctor::find_automatic_mount(doctor::local_host_view(), order.device, directory);
       line && survey.device.problem.empty())
     survey.device.problem =

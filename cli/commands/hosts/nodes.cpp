@@ -94,7 +94,8 @@ Status check_nothing_is_forgotten(const std::string& prefix, const std::string& 
 Status check_room_for_node(const io::Root& root) {
   const auto session = session::Session::open_for_tool(root.prefix, "");
   if (!session) return {};
-  return forecast::check_room_for_node(session->document(), io::local_now(), configured_nodes(root).value_or(Args()).size() + 1);
+  return forecast::check_room_for_node(session->document(), io::local_now(),
+                                       configured_nodes(root).value_or(Args()).size() + 1);
 }
 
 /// Lets the busier of two remaining nodes win a fence race, as `relevo fencing setup` does. Warns if that fails.

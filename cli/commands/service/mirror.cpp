@@ -34,14 +34,15 @@ int run_order(const Arguments& /*args*/) {
 }  // namespace
 
 Command recover_command() {
-  return {"recover", "Decide which copy of a mirror remains", run_recovery,
-          Usage("NAME --keep NODE", 1, 1,
-                "Make the copy on one node the current copy of a service's mirror. Run it as root.\n"
-                "Use it after a split-brain, or if the node with the latest data is lost.\n"
-                "The command says what will be lost, and asks before it changes anything.\n\n"
-                "Examples:\n"
-                "  relevo service recover postgresql --keep node1",
-                {{"--keep NODE", "Keep the data of this node"}, {"--yes", "Discard the other data without a question"}})};
+  return {
+      "recover", "Decide which copy of a mirror remains", run_recovery,
+      Usage("NAME --keep NODE", 1, 1,
+            "Make the copy on one node the current copy of a service's mirror. Run it as root.\n"
+            "Use it after a split-brain, or if the node with the latest data is lost.\n"
+            "The command says what will be lost, and asks before it changes anything.\n\n"
+            "Examples:\n"
+            "  relevo service recover postgresql --keep node1",
+            {{"--keep NODE", "Keep the data of this node"}, {"--yes", "Discard the other data without a question"}})};
 }
 
 Command mirror_order_command() {

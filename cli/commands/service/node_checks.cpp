@@ -96,7 +96,8 @@ void add_takeover_findings(const io::Root& root, const LocalPart& part, service:
     report.images.insert(resource.images.begin(), resource.images.end());
     // The unit is about to be disabled.
     resource.unit_warning = {};
-    if (id == part.service.file_system_id && !part.service.definition.mirror && !std::exchange(resource.agent_error, {}).empty())
+    if (id == part.service.file_system_id && !part.service.definition.mirror &&
+        !std::exchange(resource.agent_error, {}).empty())
       report.problems.push_back(msg::service::agent_missing());
   }
   relevo::doctor::Findings findings;

@@ -34,8 +34,10 @@ std::vector<Option> service_options(bool is_update) {
   for (const auto& one : service::request_options())
     if (one.is_in_command(is_update)) options.push_back({one.synopsis, one.help, "", one.is_list()});
   options.push_back({"--plan", "Check the nodes, and preview the change without applying it"});
-  options.push_back({"--yes", is_update ? "Format the disk of --mirror without a question"
-                                        : "Continue without a question about data that does not move, or about the disk of --mirror"});
+  options.push_back(
+      {"--yes", is_update
+                    ? "Format the disk of --mirror without a question"
+                    : "Continue without a question about data that does not move, or about the disk of --mirror"});
   return options;
 }
 
@@ -65,7 +67,8 @@ int configure(const Arguments& args, service::Request request) {
   auto environment = files::copy_functions(requested_mode(args), request.force);
   if (!request.mirror.empty()) {
     if (const auto allowed = mirror::require_root(); !allowed) return print_error(allowed.error());
-    environment.mirror = std::make_shared<service::MirrorAccess>(mirror::access_from(session->snapshot().local_node, args.has("yes")));
+    environment.mirror =
+        std::make_shared<service::MirrorAccess>(mirror::access_from(session->snapshot().local_node, args.has("yes")));
   }
   return cluster_admin::update_service(*session, request.service, request, requested_mode(args),
                                        !is_update && !args.has("yes"), std::move(environment));

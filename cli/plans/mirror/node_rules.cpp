@@ -23,7 +23,9 @@ bool is_recorded_metadata(const Signature& signature, const Device& device, cons
 
 Status check_unused(const Order& order, const Survey& node) {
   const auto& device = node.device;
-  if (std::ranges::count(node.used_minors, order.settings.minor) + std::ranges::count(node.used_ports, order.settings.port) != 0)
+  if (std::ranges::count(node.used_minors, order.settings.minor) +
+          std::ranges::count(node.used_ports, order.settings.port) !=
+      0)
     return fail(text::numbers_in_use(order.settings.minor, order.settings.port));
   if (!device.problem.empty()) return fail(device.problem);
   return device.is_busy ? fail(text::device_busy(order.device)) : Status();
@@ -86,7 +88,8 @@ Status check_order(const Order& order, const Survey& node) {
     return check_not_in_use(order, node).and_then([&] { return check_directory_is_frozen(node); });
   if (order.action == Action::commit) {
     // The remaining steps need the peer. Without it, only a revert brings the service back.
-    if (!node.state().value_or(takeover::DrbdState()).is_connected()) return fail(text::not_connected(order.settings.port));
+    if (!node.state().value_or(takeover::DrbdState()).is_connected())
+      return fail(text::not_connected(order.settings.port));
     return check_directory_is_frozen(node);
   }
   if (order.action == Action::activate) return node.runs_units ? fail(text::units_not_stopped()) : Status();
@@ -100,7 +103,9 @@ Status check_order(const Order& order, const Survey& node) {
 bool has_copy_of(const Survey& node, const Device& device, const std::string& id) {
   const auto& all = device.signatures;
   // A reinstalled node has no record, but the file system identifies the copy. A new disk has only the metadata.
-  const auto identifies = [&](const auto& one) { return is_file_system_of(one, id) || is_recorded_metadata(one, device, node); };
+  const auto identifies = [&](const auto& one) {
+    return is_file_system_of(one, id) || is_recorded_metadata(one, device, node);
+  };
   const auto is_foreign = [&](const auto& one) { return one.type != "drbd" && !is_file_system_of(one, id); };
   return !device.generation.empty() && std::ranges::any_of(all, identifies) && std::ranges::none_of(all, is_foreign);
 }

@@ -9,8 +9,8 @@ namespace relevo::cli::mirror {
 /// Fails if the node must not perform the order in this state.
 Status check_order(const Order& order, const Survey& node);
 
-/// Returns whether a device of the node has DRBD's metadata of the mirror `id`, and nothing foreign. A replacement then only
-/// attaches it.
+/// Returns whether a device of the node has DRBD's metadata of the mirror `id`, and nothing foreign. A replacement then
+/// only attaches it.
 [[nodiscard]] bool has_copy_of(const Survey& node, const Device& device, const std::string& id);
 
 }  // namespace relevo::cli::mirror

@@ -86,8 +86,10 @@ Status check_source_has_data(const Intent& intent, const Survey& source, const s
   const auto& directory = intent.order.settings.directory;
   if (source.runs_units || !intent.source.empty()) return {};
   if (other.runs_units) return fail(ErrorKind::invalid, setup::runs_elsewhere(intent.service, peer));
-  if (source.directory.is_asserted && !source.record) return fail(ErrorKind::invalid, setup::was_mount_point(directory, intent.order.units.front().front()));
-  if (other.directory.changed_at > source.directory.changed_at) return fail(ErrorKind::invalid, setup::newer_elsewhere(directory, peer));
+  if (source.directory.is_asserted && !source.record)
+    return fail(ErrorKind::invalid, setup::was_mount_point(directory, intent.order.units.front().front()));
+  if (other.directory.changed_at > source.directory.changed_at)
+    return fail(ErrorKind::invalid, setup::newer_elsewhere(directory, peer));
   return {};
 }
 
@@ -99,7 +101,8 @@ Result<Plan> plan_copy(const Intent& intent, const Surveys& nodes, const std::st
   if (auto allowed = check_tasks({task(source, Action::initialize), task(peer, Action::initialize)}, nodes); !allowed)
     return pass(allowed.error());
   if (!data.exists) return fail(ErrorKind::invalid, setup::directory_missing(settings.directory, source));
-  if (auto current = check_source_has_data(intent, nodes.at(source), peer, nodes.at(peer)); !current) return pass(current.error());
+  if (auto current = check_source_has_data(intent, nodes.at(source), peer, nodes.at(peer)); !current)
+    return pass(current.error());
   // The rest is for the journal and the inode tables of ext4, for DRBD's metadata, and for the first writes.
   const auto needed = data.bytes + data.bytes / 8 + 64 * mebibyte;
   for (const auto& [node, survey] : nodes)
@@ -125,7 +128,8 @@ Status check_disks_are_untouched(const Surveys& nodes, const std::string& id) {
   for (const auto& [node, survey] : nodes)
     if (survey.disk.is_busy || !has_copy_of(survey, survey.disk, id)) return fail(setup::disk_was_used(node));
   // With different generations, DRBD knows which copy is newer.
-  return one.generation == other.generation && one.superblock != other.superblock ? fail(setup::copies_differ()) : Status();
+  return one.generation == other.generation && one.superblock != other.superblock ? fail(setup::copies_differ())
+                                                                                  : Status();
 }
 
 /// Returns the plan for a mirror that is in use, but is not in the configuration. Either the conversion was
@@ -144,7 +148,8 @@ Result<Plan> plan_completion(const Intent& intent, const Surveys& nodes, const s
   for (const auto& [node, survey] : nodes)
     if (survey.record && !survey.directory.is_asserted) return refuse(setup::ran_without_mirror(node));
   if (intent.source.empty())
-    if (const auto untouched = check_disks_are_untouched(nodes, settings.id); !untouched) return refuse(untouched.error().reason);
+    if (const auto untouched = check_disks_are_untouched(nodes, settings.id); !untouched)
+      return refuse(untouched.error().reason);
   Plan plan{.tasks = completion(intent, peer, settings), .description = {setup::will_reuse(intent.order.device)}};
   // The peer was reinstalled before the service has ever run on the mirror.
   const bool is_replaced = !nodes.at(peer).record;
@@ -197,8 +202,9 @@ Result<Plan> plan_replacement(const Intent& intent, const Surveys& nodes, const 
   }
   // The cluster stops the mirror on a node in standby.
   for (const auto& copy : mirror.copies)
-    if (const auto found = nodes.find(copy.node); !copy.is_expected && found != nodes.end() && found->second.is_in_use() &&
-        found->second.device.is_recorded && has_copy_of(found->second, found->second.device, found->second.record->settings.id))
+    if (const auto found = nodes.find(copy.node);
+        !copy.is_expected && found != nodes.end() && found->second.is_in_use() && found->second.device.is_recorded &&
+        has_copy_of(found->second, found->second.device, found->second.record->settings.id))
       return Plan();
   // A new disk takes whatever its peer has, so old data would become current without a decision.
   const auto kept = mirror.sole_current_node();
@@ -208,9 +214,9 @@ Result<Plan> plan_replacement(const Intent& intent, const Surveys& nodes, const 
     return fail(ErrorKind::invalid, setup::peer_not_current(mirror.summary()));
   const auto node = *peer_of(nodes, kept);
   const auto settings = with_addresses(current->second.record->settings, nodes);
-  Plan plan{.tasks = {task_of(node, Action::guard, intent, settings), task_of(kept, Action::configure, intent, settings),
-                      task_of(node, Action::replace, intent, settings),
-                      task_of(kept, Action::connect, intent, settings)}};
+  Plan plan{
+      .tasks = {task_of(node, Action::guard, intent, settings), task_of(kept, Action::configure, intent, settings),
+                task_of(node, Action::replace, intent, settings), task_of(kept, Action::connect, intent, settings)}};
   if (auto allowed = check_tasks({plan.tasks[1], plan.tasks[2]}, nodes); !allowed) return pass(allowed.error());
   if (has_copy_of(nodes.at(node), nodes.at(node).device, settings.id)) {
     plan.description = {setup::will_attach(device, node)};
@@ -235,15 +241,17 @@ Result<Plan> plan_recovery(const Intent& intent, const Surveys& nodes, const tak
   const auto peer = peer_of(nodes, kept);
   const auto other = peer ? nodes.at(*peer).state() : std::nullopt;
   // The configuration changes before the tasks run, so a node must not refuse them only then.
-  if (auto allowed = check_tasks({task_of(kept, Action::force, intent, settings)}, nodes); !allowed) return pass(allowed.error());
+  if (auto allowed = check_tasks({task_of(kept, Action::force, intent, settings)}, nodes); !allowed)
+    return pass(allowed.error());
   if (other && other->has_usable_disk()) {
     if (state->is_connected()) return fail(ErrorKind::invalid, setup::recovery_not_needed(mirror.summary()));
-    if (auto allowed = check_tasks({task_of(*peer, Action::connect, intent, settings)}, nodes); !allowed) return pass(allowed.error());
+    if (auto allowed = check_tasks({task_of(*peer, Action::connect, intent, settings)}, nodes); !allowed)
+      return pass(allowed.error());
     // Without a split-brain, DRBD knows which copy is newer as soon as the nodes connect.
     if (!state->is_alone() && !other->is_alone()) return fail(ErrorKind::invalid, setup::connect_first());
-    return Plan{.tasks = {task_of(*peer, Action::discard, intent, settings),
-                          task_of(kept, Action::connect, intent, settings)},
-                .hazard = setup::confirm_discard(*peer, kept, intent.service)};
+    return Plan{
+        .tasks = {task_of(*peer, Action::discard, intent, settings), task_of(kept, Action::connect, intent, settings)},
+        .hazard = setup::confirm_discard(*peer, kept, intent.service)};
   }
   if (mirror.sole_current_node() == kept) return fail(ErrorKind::invalid, setup::recovery_not_needed(mirror.summary()));
   return Plan{.tasks = {task_of(kept, Action::force, intent, settings)},

@@ -35,7 +35,7 @@ struct Plan {
 
 /// What the user has asked for, and what the configuration says.
 struct Intent {
-  Order order;                ///< the survey, which has the name, the device, the directory and the units
+  Order order;  ///< the survey, which has the name, the device, the directory and the units
   std::string service{};
   std::string local_node{};
   std::string source{};  ///< the node on which an unfinished conversion has begun, or empty

@@ -87,11 +87,14 @@ std::string resource_text(const std::string& name, const Record& record, const s
   const auto& settings = record.settings;
   // The handlers need the mirror's resource in the CIB. Until that can exist, a lost peer would block the copy forever.
   // Without the timeouts, the handler gives up before a late fence, and the writes stay blocked after it.
-  auto text = fmt::format(R"(# 'relevo service --mirror' has written this file, and rewrites it when a disk or a node is replaced.
+  auto text = fmt::format(
+      R"(# 'relevo service --mirror' has written this file, and rewrites it when a disk or a node is replaced.
 resource "{0}" {{
-  device minor {1};
-  disk "{2}";
-  meta-disk internal;
+  volume 0 {{
+    device minor {1};
+    disk "{2}";
+    meta-disk internal;
+  }}
   net {{
     protocol C;
     cram-hmac-alg sha256;
@@ -112,8 +115,8 @@ resource "{0}" {{
     after-resync-target "PATH={5}:$PATH /usr/lib/drbd/crm-unfence-peer.sh";
   }}
 )",
-                          name, settings.minor, record.device, settings.secret,
-                          record.is_in_use ? "resource-and-stonith" : "dont-care", tools);
+      name, settings.minor, record.device, settings.secret, record.is_in_use ? "resource-and-stonith" : "dont-care",
+      tools);
   for (const auto& [node, address] : settings.addresses)
     text += fmt::format("  on \"{}\" {{ address {}:{}; }}\n", node,
                         address.find(':') == std::string::npos ? address : "ipv6 [" + address + "]", settings.port);

@@ -80,8 +80,8 @@ struct Survey {
   std::vector<std::uint32_t> used_minors{}, used_ports{};
   std::string drbd{};  ///< see takeover::encode_drbd_states(); it has only this mirror
   std::uint64_t mirror_bytes = 0;
-  RELEVO_WIRE(problem, address, record, device, disk, directory, runs_units, has_foreign_resource, used_minors, used_ports,
-              drbd, mirror_bytes)
+  RELEVO_WIRE(problem, address, record, device, disk, directory, runs_units, has_foreign_resource, used_minors,
+              used_ports, drbd, mirror_bytes)
 
   /// Returns the state of the mirror, or nothing if DRBD does not run it.
   [[nodiscard]] std::optional<takeover::DrbdState> state() const;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "cli/plans/service/mirror_writer.hpp"
 #include "common/message/codes/service_ownership.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/resource_view.hpp"
@@ -281,8 +282,11 @@ void delete_collection(edit::Draft& draft, const Service& service, pugi::xml_nod
       result.warnings.push_back(msg::service_ownership::collection_deleted(id));
     if (one.attribute("description"))
       result.warnings.push_back(msg::service_ownership::setting_deleted("description", id));
+    const auto own = id == service.mirror_clone_id ? mirror_clone_meta() : edit::Pairs();
     for (const auto& pair : foreign_settings(one))
-      result.warnings.push_back(msg::service_ownership::setting_deleted(setting_name(pair), id));
+      if (std::ranges::count(
+              own, edit::Pairs::value_type(xml::attribute_or(pair, "name"), xml::attribute_or(pair, "value"))) == 0)
+        result.warnings.push_back(msg::service_ownership::setting_deleted(setting_name(pair), id));
   }
   delete_element(draft, service, collection, result);
 }

@@ -132,7 +132,8 @@ class Lifecycle final : public procedure::StepMachine {
     const auto cluster = scheduler::read_cluster_state(document, state.now().at, state.now().utc_offset);
     for (const auto& id : found->primitives) {
       // The mirror keeps running while the service is stopped, so both copies stay current.
-      if (id == found->gateway_id || id == found->mirror_id || edit::has_address_agent(resource_element(document, id))) continue;
+      if (id == found->gateway_id || id == found->mirror_id || edit::has_address_agent(resource_element(document, id)))
+        continue;
       parts_.push_back(id);
       old_failures_.insert(procedure::failed_action(document, id, "start"));
       const auto index = scheduler::find_resource(cluster, id);

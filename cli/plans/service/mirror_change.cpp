@@ -56,9 +56,9 @@ Status perform_task(const MirrorAccess& access, const mirror::Task& task) {
 MirrorChange::MirrorChange(const MirrorAccess& access, const Request& request, Service current, std::string local_node)
     : access_(access),
       current_(std::move(current)),
-      kind_(current_.definition.mirror    ? Kind::replacement
+      kind_(current_.definition.mirror   ? Kind::replacement
             : request.mirror == no_value ? Kind::abandonment
-                                          : Kind::conversion),
+                                         : Kind::conversion),
       intent_{.order = {},
               .local_node = std::move(local_node),
               .source = current_.conversion ? current_.conversion->node : "",
@@ -86,7 +86,8 @@ Status MirrorChange::check_placement(const procedure::Observation& state) const 
   for (const auto& node : cluster.nodes)
     if (node.standby) return fail(msg::mirror_setup::node_in_standby(node.name));
   // Another command may have begun a conversion since this one has read the configuration.
-  const auto service = find_service(state.document(), current_.units.empty() ? intent_.service : current_.definition.name);
+  const auto service =
+      find_service(state.document(), current_.units.empty() ? intent_.service : current_.definition.name);
   if (service.value_or(Service()).conversion != current_.conversion ||
       service.value_or(Service()).definition != current_.definition)
     return fail(msg::service_update::changed_by_other());
@@ -103,11 +104,11 @@ Status MirrorChange::check_placement(const procedure::Observation& state) const 
 Status MirrorChange::make_plan(const procedure::Observation& state) {
   if (converts())
     if (auto placed = check_placement(state); !placed) return placed;
-  auto plan = converts() ? mirror::plan_conversion(intent_, surveys_)
-              : kind_ == Kind::abandonment
-                  ? mirror::plan_abandonment(intent_, surveys_)
-                  : mirror::plan_replacement(intent_, surveys_,
-                                             status_of(state, current_).mirror.value_or(takeover::Mirror()));
+  auto plan =
+      converts() ? mirror::plan_conversion(intent_, surveys_)
+      : kind_ == Kind::abandonment
+          ? mirror::plan_abandonment(intent_, surveys_)
+          : mirror::plan_replacement(intent_, surveys_, status_of(state, current_).mirror.value_or(takeover::Mirror()));
   return std::move(plan).map([this](mirror::Plan made) { plan_ = std::move(made); });
 }
 

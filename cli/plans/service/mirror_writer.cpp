@@ -26,6 +26,10 @@ pugi::xml_node append_with_id(edit::Draft& draft, pugi::xml_node parent, const c
 
 }  // namespace
 
+edit::Pairs mirror_clone_meta() {
+  return {{"promotable", "true"}, {"promoted-max", "1"}, {"clone-max", "2"}, {"notify", "true"}};
+}
+
 Names write_mirror_clone(edit::Draft& draft, const Definition& wanted, const std::string& group_id) {
   const auto promoted = edit::role_for_schema(draft.document(), "Promoted");
   const auto unpromoted = edit::role_for_schema(draft.document(), "Unpromoted");
@@ -50,12 +54,9 @@ Names write_mirror_clone(edit::Draft& draft, const Definition& wanted, const std
                             {"demote", once("120s")},
                             {"notify", once("90s")}})
     edit::write_operation(draft, primitive, operation, true);
-  edit::add_block(draft, clone, "meta_attributes",
-                  {{"promotable", "true"},
-                   {"promoted-max", "1"},
-                   {"clone-max", "2"},
-                   {"notify", "true"},
-                   {model::service_attribute, wanted.name}});
+  auto meta = mirror_clone_meta();
+  meta.emplace_back(model::service_attribute, wanted.name);
+  edit::add_block(draft, clone, "meta_attributes", std::move(meta));
   const auto clone_id = edit::vip::id_of(clone);
   const auto constraints = draft.section("constraints");
   const auto colocation =
@@ -93,7 +94,8 @@ void hold_for_conversion(const cib::Document& copy, const Service& service, cons
 }
 
 void end_conversion(const cib::Document& copy, const Service& service) {
-  for (const auto& id : service.parts()) edit::vip::remove_by_id(resource_element(copy, id), id + conversion_set_suffix);
+  for (const auto& id : service.parts())
+    edit::vip::remove_by_id(resource_element(copy, id), id + conversion_set_suffix);
 }
 
 }  // namespace relevo::cli::service

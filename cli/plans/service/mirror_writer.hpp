@@ -6,9 +6,12 @@
 
 #include "cli/plans/service/configuration.hpp"
 #include "resmgr/edit/draft.hpp"
+#include "resmgr/edit/pairs.hpp"
 
 namespace relevo::cli::service {
 
+/// Returns the meta attributes that the agent requires of its clone.
+[[nodiscard]] edit::Pairs mirror_clone_meta();
 /// Creates the clone and its constraints with the group. Returns the IDs of the constraints.
 Names write_mirror_clone(edit::Draft& draft, const Definition& wanted, const std::string& group_id);
 /// Returns whether the constraint ties the service's group to its mirror.

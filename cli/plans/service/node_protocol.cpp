@@ -20,7 +20,8 @@ namespace {
 using nlohmann::json;
 
 // The orders are those of the enumerations.
-constexpr std::array action_names{"check", "prepare", "inspect", "restore", "connect", "release", "cleanup", "trial", "assert_mount"};
+constexpr std::array action_names{"check",   "prepare", "inspect", "restore",     "connect",
+                                  "release", "cleanup", "trial",   "assert_mount"};
 constexpr std::array copy_names{"keep", "reload", "stop"};
 
 /// The options that a node of release 0.4.0 reads. Later releases list their own in each report.
@@ -38,7 +39,9 @@ void visit_members(IsOneOf<NodeUnit> auto& unit, const auto& visit) {
   visit("copy", unit.copy);
   visit("enabled", unit.enabled);
   visit("active", unit.active);
-  visit("mount_point", unit.mount_point);
+  // A unit without a mount is sent in the form of release 0.4.0.
+  if (!std::is_const_v<std::remove_reference_t<decltype(unit)>> || !unit.mount_point.empty())
+    visit("mount_point", unit.mount_point);
 }
 
 void visit_members(IsOneOf<NodeRequest> auto& order, const auto& visit) {

@@ -17,14 +17,14 @@ namespace relevo::cli::service {
 
 /// What a node must do.
 enum class NodeAction : std::uint8_t {
-  check,    ///< test whether the node could run the service; changes nothing
-  prepare,  ///< disable the units at boot, and treat their running copies
-  inspect,  ///< wait for the start guards, and report the sockets of the running service
-  restore,  ///< return the units to their previous state
-  connect,  ///< examine the firewall, and connect to the service
-  release,  ///< wait until the start guards of a removed service are gone
-  cleanup,  ///< clear the failures of resources on the node
-  trial,    ///< run the trial start; any result other than a pass is a warning
+  check,         ///< test whether the node could run the service; changes nothing
+  prepare,       ///< disable the units at boot, and treat their running copies
+  inspect,       ///< wait for the start guards, and report the sockets of the running service
+  restore,       ///< return the units to their previous state
+  connect,       ///< examine the firewall, and connect to the service
+  release,       ///< wait until the start guards of a removed service are gone
+  cleanup,       ///< clear the failures of resources on the node
+  trial,         ///< run the trial start; any result other than a pass is a warning
   assert_mount,  ///< let the units start only while their `mount_point` is mounted
 };
 /// What happens to a copy of the unit that is already running.

@@ -248,8 +248,9 @@ class Update final : public procedure::StepMachine {
       mirror_.emplace(*environment_.mirror, request_, original_, environment_.local_node);
     }
     // No forecast can promote a mirror before its agent has run, so the command chooses the node.
-    auto prediction = check_cluster(state.document(), wanted_.definition,
-        is_bound_to_source() ? std::vector<cib::Operation>() : target->change.operations, *conditions_);
+    auto prediction =
+        check_cluster(state.document(), wanted_.definition,
+                      is_bound_to_source() ? std::vector<cib::Operation>() : target->change.operations, *conditions_);
     if (!prediction) return failure_step(prediction.error());
     prediction_ = std::move(*prediction);
     if (const auto allowed = check_change(state, original_, prediction_); !allowed)
@@ -366,7 +367,8 @@ class Update final : public procedure::StepMachine {
     std::ranges::copy(owners, std::back_inserter(summary_.warnings));
     std::ranges::copy(target->change.info, std::back_inserter(summary_.info));
     const bool changes_disks = mirror_ && !mirror_->plan().tasks.empty();
-    if (target->change.operations.empty() && !changes_disks) summary_.info.push_back(msg::service::already_added(name()));
+    if (target->change.operations.empty() && !changes_disks)
+      summary_.info.push_back(msg::service::already_added(name()));
     summary_.info.push_back(msg::service::checked(join(wanted_.definition.units, ", "), join(prediction_.nodes, ", ")));
     summary_.add_units(target->document, wanted_, sets_);
     if (!is_new()) summary_.add_disruption(status_of(state, original_), wanted_.definition, prediction_.address_node);
@@ -400,7 +402,9 @@ class Update final : public procedure::StepMachine {
     auto request = request_;
     request.mirror = no_value;
     request.directory.clear();
-    const auto change = mirror_->converts() ? add_service(state.document(), request, environment_.load_metadata, {}, sets_, state.now()) : edit::EditResult();
+    const auto change = mirror_->converts()
+                            ? add_service(state.document(), request, environment_.load_metadata, {}, sets_, state.now())
+                            : edit::EditResult();
     if (!change.errors.empty()) return restore_units(state, join_messages(change.errors, "\n"));
     auto applied = cib::apply(state.document(), {change.operations, "", "", "", state.now().at});
     if (!applied) return restore_units(state, applied.error().reason);
@@ -421,7 +425,8 @@ class Update final : public procedure::StepMachine {
       return begin_change(state);
     }
     if (!mirror_->converts()) return step;
-    if (mirror_->aftermath() == MirrorChange::Aftermath::revert && !original_.conversion) return revert(state, step.error);
+    if (mirror_->aftermath() == MirrorChange::Aftermath::revert && !original_.conversion)
+      return revert(state, step.error);
     return failure_step(Error(msg::mirror_setup::stopped_halfway(step.error.reason, name(), environment_.local_node)));
   }
 
@@ -429,7 +434,8 @@ class Update final : public procedure::StepMachine {
   /// A new unit gets its own back with the rest of its state.
   [[nodiscard]] std::map<std::string, NodeRequest> assertion_requests(const Service& service) const {
     std::map<std::string, NodeRequest> requests;
-    if (original_.definition.file_system == wanted_.definition.file_system || mirror_ || service.units.empty()) return requests;
+    if (original_.definition.file_system == wanted_.definition.file_system || mirror_ || service.units.empty())
+      return requests;
     NodeRequest request{.action = NodeAction::assert_mount};
     for (const auto& unit : service.units)
       request.units.push_back({.members = unit.members.empty() ? Names{unit.name} : unit.members,
@@ -536,7 +542,9 @@ class Update final : public procedure::StepMachine {
       summary_.info.push_back(msg::service_update::kills_after_check(name(), delay));
     if (prediction_.lacks_fencing && !wanted_.definition.everywhere)
       summary_.warnings.push_back(msg::service::unfenced());
-    return changes_only_stop_timeout() ? Step{} : ask_nodes(Stage::trying, NodeAction::trial);
+    // The standby cannot open the mirror, so only a real start proves anything there.
+    return changes_only_stop_timeout() || wanted_.definition.mirror ? Step{}
+                                                                    : ask_nodes(Stage::trying, NodeAction::trial);
   }
 
   /// A trial never stops a unit, so it cannot test this timeout.

@@ -19,11 +19,12 @@ namespace relevo::cli::service {
 namespace {
 
 /// Returns the commit that allows the promotion only on `node`. The handler accepts only its own form of the rule.
-Step promote_only_on(const cib::Document& document, const Service& service, const std::string& node) {
+Step promote_only_on(const cib::Document& document, const Service& service, const std::string& node, bool is_alone) {
   const edit::Draft draft(document);
   const auto prefix = model::drbd_constraint_prefix + service.definition.mirror->name;
   const auto& clone = service.mirror_clone_id;
-  const auto location = edit::vip::element(draft.document().section("constraints"), "rsc_location", prefix + "-" + clone);
+  const auto location =
+      edit::vip::element(draft.document().section("constraints"), "rsc_location", prefix + "-" + clone);
   xml::set_attribute(location, "rsc", clone);
   const auto rule = edit::vip::element(location, "rule", prefix + "-rule-" + clone);
   if (!rule.attribute("role")) xml::set_attribute(rule, "role", "Master");
@@ -32,6 +33,11 @@ Step promote_only_on(const cib::Document& document, const Service& service, cons
   for (const auto& [name, value] : edit::Pairs{{"attribute", "#uname"}, {"operation", "ne"}, {"value", node}})
     xml::set_attribute(test, name, value);
   auto operations = draft.operations();
+  // The absent node can have a later configuration, whose constraint favors its own copy. If that won on its return,
+  // the service would move to the discarded data, and clients would lose their writes since this command.
+  if (is_alone)
+    operations.push_back(
+        {cib::Verb::modify, "cib", fmt::format(R"(<cib admin_epoch="{}"/>)", document.version().admin_epoch + 1)});
   return operations.empty() ? Step{} : commit_step_for(std::move(operations));
 }
 
@@ -69,7 +75,8 @@ class Recovery final : public procedure::StepMachine {
     }
     const auto perform = [this](std::function<Status()> action) { steps_.add(procedure::action(std::move(action))); };
     perform([this] { return decide(); });
-    steps_.add(procedure::derived_step([this](const auto& now) { return promote_only_on(now, service_, kept_); }));
+    steps_.add(procedure::derived_step(
+        [this](const auto& now) { return promote_only_on(now, service_, kept_, online_.size() < 2); }));
     steps_.add(procedure::derived_step(
         [this](const auto&) { return Step{.kind = Step::Kind::wait, .time = transition_limit_of(service_)}; }, true));
     perform([this] {

@@ -83,7 +83,9 @@ class Removal final : public procedure::StepMachine {
                                                                : msg::service::address_kept(definition.addresses[i]));
     if (definition.mirror && definition.file_system)
       result_.push_back(msg::mirror_setup::disks_kept(definition.mirror->name, definition.file_system->directory,
-          current_copy_.empty() ? msg::mirror_setup::last_active_node() : msg::mirror_setup::named_node(current_copy_)));
+                                                      current_copy_.empty()
+                                                          ? msg::mirror_setup::last_active_node()
+                                                          : msg::mirror_setup::named_node(current_copy_)));
     guarded_units_ = service.is_guarded() ? definition.units : Names();
     stage_ = Stage::deleting;
     auto deletion = deletion_of(document, service);

@@ -240,7 +240,9 @@ void parse_file_system(Request request, bool is_complete, Definition& definition
 /// An existing mirror accepts only another device. A form of the web UI repeats the values of its file system.
 void parse_existing_mirror(const Request& request, Definition& definition, edit::EditResult& result) {
   const auto mount = definition.file_system.value_or(FileSystem());
-  const auto differs = [](const std::string& given, const std::string& value) { return !given.empty() && given != value; };
+  const auto differs = [](const std::string& given, const std::string& value) {
+    return !given.empty() && given != value;
+  };
   if (request.mirror == no_value || differs(request.device, mount.device) || differs(request.fstype, mount.type) ||
       (!request.directory.empty() && plain_path(request.directory) != mount.directory) ||
       (!request.mirror.empty() && !definition.file_system))

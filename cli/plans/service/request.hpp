@@ -40,7 +40,7 @@ struct Request {
   std::vector<std::string> remove_units{}, remove_vips{}, remove_checks{};
   std::vector<std::string> local_files{};  ///< each has one pattern, or several that are separated by commas
   std::vector<std::string> files{};        ///< the paths that `relevo service sync` copies
-  std::string mirror{};  ///< the local device of each node that holds `directory`
+  std::string mirror{};                    ///< the local device of each node that holds `directory`
   bool everywhere = false;                 ///< run the units on all nodes, and move only the addresses
   bool no_everywhere = false;              ///< run the units only on the node with the addresses
   bool force = false;                      ///< create an address even if another host answers for it

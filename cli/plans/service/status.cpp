@@ -163,7 +163,8 @@ std::vector<std::string> status_lines(const ServiceStatus& status) {
   if (definition.everywhere && !status.unit_nodes.empty())
     lines.push_back(fmt::format("  {} runs on {}", definition.unit, join(status.unit_nodes, ", ")));
   if (const auto& mount = definition.file_system; mount && status.mirror)
-    lines.push_back(fmt::format("  mirror: {} on {} ({})", definition.mirror->device, mount->directory, status.mirror->summary()));
+    lines.push_back(
+        fmt::format("  mirror: {} on {} ({})", definition.mirror->device, mount->directory, status.mirror->summary()));
   else if (mount)
     lines.push_back(fmt::format("  file system: {} on {} ({})", mount->device, mount->directory, mount->type));
   if (const auto warning = status.mirror ? status.mirror->warning() : UserMessage(); !warning.empty())

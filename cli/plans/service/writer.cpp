@@ -363,9 +363,10 @@ class ServiceWriter {
     else
       set_meta(element(current_.mirror_id), {{model::mirror_attribute, wanted_.mirror->device}});
     if (!current_.file_system_id.empty()) return keep(current_.file_system_id, {});
-    const auto primitive = write_primitive(group_, wanted_.name + "-filesystem", {"ocf", "relevo", model::mirror_mount_agent},
-                                           {{"resource", wanted_.mirror->name}, {"directory", directory}},
-                                           recovery_meta(wanted_), {"300s", "120s", "40s", "20s"});
+    const auto primitive =
+        write_primitive(group_, wanted_.name + "-filesystem", {"ocf", "relevo", model::mirror_mount_agent},
+                        {{"resource", wanted_.mirror->name}, {"directory", directory}}, recovery_meta(wanted_),
+                        {"300s", "120s", "40s", "20s"});
     place_before(group_, primitive, [&](const auto& id) { return is_listed(unit_ids_, id); });
   }
 

@@ -47,7 +47,8 @@ std::vector<std::string> assertion_paths(const std::string& directory) {
   std::vector<std::string> paths;
   std::error_code error;
   for (std::filesystem::directory_iterator at(guard_directory, error), end; !error && at != end; at.increment(error))
-    if (const auto target = at->path().stem().string(); at->path().extension() == ".d" && asserted_mount(target) == directory)
+    if (const auto target = at->path().stem().string();
+        at->path().extension() == ".d" && asserted_mount(target) == directory)
       paths.push_back(assertion_path(target));
   std::ranges::sort(paths);
   return paths;

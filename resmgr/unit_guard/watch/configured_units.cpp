@@ -80,7 +80,8 @@ std::string mount_point_of(const pugi::xml_node& unit) {
 std::optional<Duration> kill_after_of(const pugi::xml_node& primitive, LocalTime now) {
   const auto time = parse_duration(scheduler::EvaluatedResource(primitive, now).meta(model::kill_after_attribute));
   // The administrator can add a file system to the group without `relevo service update`.
-  const bool has_file_system = std::string_view(primitive.parent().name()) == "group" && primitive.parent().find_child(is_mount);
+  const bool has_file_system =
+      std::string_view(primitive.parent().name()) == "group" && primitive.parent().find_child(is_mount);
   if (!time || *time <= 0s || has_file_system) return std::nullopt;
   return *time;
 }

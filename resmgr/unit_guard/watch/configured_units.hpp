@@ -25,7 +25,7 @@ struct ConfiguredUnit {
   std::string next_unit;
   std::optional<Duration> kill_after;  ///< from relevo-kill-after, unless the service has a file system
   std::string files_unit;              ///< see Guard::files_unit
-  std::string mount_point;  ///< of the file system of its service; empty while an update changes that
+  std::string mount_point;             ///< of the file system of its service; empty while an update changes that
 };
 /// The units by their full name.
 using ConfiguredUnits = std::map<std::string, ConfiguredUnit>;

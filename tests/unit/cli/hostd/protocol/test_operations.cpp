@@ -25,13 +25,15 @@ TEST_CASE("operations: each socket offers exactly the listed names") {
   CHECK(names_on(Channel::host_port) ==
         "abort address-check adopt book commit destroy disable doctor-clock doctor-facts drill-probe empty enable "
         "invited leave meet metrics-check metrics-state node outcome prepare read-service-files release renew report "
-        "sbd seen service service-files service-logs service-mirror start stop trial trust update witness-files witness-inspect "
+        "sbd seen service service-files service-logs service-mirror start stop trial trust update witness-files "
+        "witness-inspect "
         "witness-test ");
-  CHECK(names_on(Channel::local_socket) ==
-        "accept address-check all api-token certificate come-in doctor doctor-host drill-probe end-token go-out "
-        "history invite join known links look membership metrics-set metrics-status new-certificate part "
-        "read-service-files report sbd service service-files service-logs service-mirror setup shown-certificate states "
-        "sync-certificate tokens trial update witness-files witness-inspect witness-test ");
+  CHECK(
+      names_on(Channel::local_socket) ==
+      "accept address-check all api-token certificate come-in doctor doctor-host drill-probe end-token go-out "
+      "history invite join known links look membership metrics-set metrics-status new-certificate part "
+      "read-service-files report sbd service service-files service-logs service-mirror setup shown-certificate states "
+      "sync-certificate tokens trial update witness-files witness-inspect witness-test ");
 }
 
 TEST_CASE("operations: only the three logins are open to a host that is not trusted") {

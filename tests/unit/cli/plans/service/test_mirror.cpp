@@ -1,5 +1,5 @@
-// Runs the conversion to a mirror against simulated nodes, and interrupts it at every step and at every write to a disk.
-// A client writes whenever the service runs, and must always find its latest write.
+// Runs the conversion to a mirror against simulated nodes, and interrupts it at every step and at every write to a
+// disk. A client writes whenever the service runs, and must always find its latest write.
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
@@ -22,7 +22,6 @@
 namespace relevo::cli::service {
 namespace {
 
-using mirror::Action;
 namespace setup = msg::mirror_setup;
 
 constexpr LocalTime mirror_time{{1766000100}, std::chrono::seconds(0)};
@@ -122,16 +121,17 @@ struct MirrorWorld {
     const auto metadata_id = std::to_string(attempts);
     const auto require_mount = [&survey] { survey.directory.is_asserted = true; };
     const auto mark = [&survey] { survey.record->is_in_use = true; };
-    if (order.action == Action::guard) return {require_mount};
-    if (order.action == Action::commit) return {mark};
-    if (order.action == Action::abandon) return {[&survey] { survey.directory.is_asserted = false; }};
-    if (order.action == Action::initialize)
+    if (order.action == mirror::Action::guard) return {require_mount};
+    if (order.action == mirror::Action::commit) return {mark};
+    if (order.action == mirror::Action::abandon) return {[&survey] { survey.directory.is_asserted = false; }};
+    if (order.action == mirror::Action::initialize)
       return {[&survey, order] {
                 survey.record = {order.settings, order.device};
                 survey.device.is_recorded = true;
               },
-              [=] { sign({"drbd", metadata_id}); }, [&survey, metadata_id] { survey.record->metadata_id = metadata_id; }};
-    if (order.action == Action::copy)
+              [=] { sign({"drbd", metadata_id}); },
+              [&survey, metadata_id] { survey.record->metadata_id = metadata_id; }};
+    if (order.action == mirror::Action::copy)
       return {[=, this, &node] {
                 REQUIRE(!has_served_from_mirror);
                 ++formats;
@@ -140,7 +140,7 @@ struct MirrorWorld {
               },
               [this, order] { nodes.at("n2").survey.device.signatures.push_back({"ext4", order.settings.id}); },
               [&node] { node.disk = node.directory; }};
-    if (order.action != Action::activate) return {};
+    if (order.action != mirror::Action::activate) return {};
     return {require_mount, mark, [&node] {
               if (!std::exchange(node.survey.directory.has_predecessor, true))
                 node.old_directory = std::exchange(node.directory, no_data);
@@ -156,7 +156,8 @@ struct MirrorWorld {
     node.survey.device.generation = node.survey.device.signatures.empty() ? "" : "1";
     node.survey.disk = node.survey.device;
     auto before = node.survey;
-    if (order.action == Action::connect || order.action == Action::commit) before.drbd = fmt::format("app:{}", both_current);
+    if (order.action == mirror::Action::connect || order.action == mirror::Action::commit)
+      before.drbd = fmt::format("app:{}", both_current);
     if (auto allowed = mirror::check_order(order, before); !allowed) return pass(allowed.error());
     for (const auto& write : writes_of(order, node)) {
       if (!passes()) return fail(verbatim("the disk has failed"));
@@ -301,7 +302,9 @@ TEST_CASE("An unfinished conversion allows only its completion or its abandonmen
   CHECK(is_refused(world.run(world.request, "n2"), setup::runs_elsewhere));
   const bool is_committed = GENERATE(false, true);
   world.fault_kills = true;
-  const auto has_reached_point = [&] { return is_committed ? world.nodes.at("n1").survey.is_in_use() : world.formats > 0; };
+  const auto has_reached_point = [&] {
+    return is_committed ? world.nodes.at("n1").survey.is_in_use() : world.formats > 0;
+  };
   for (int position = 0; !has_reached_point(); ++position) {
     world.events_until_fault = position;
     (void)world.run(world.request);
@@ -339,7 +342,8 @@ TEST_CASE("A copy that the constraint of DRBD's handler excludes is not current,
   const auto mirror = world.status().mirror.value();
   CHECK(mirror.sole_current_node().empty());
   CHECK_THAT(mirror.warning().text(), Catch::Contains("relevo service recover app --keep n2"));
-  const cib::Operation deletion{cib::Verb::remove, "constraints", fmt::format(R"(<rsc_location id="{}"/>)", mirror.constraint)};
+  const cib::Operation deletion{cib::Verb::remove, "constraints",
+                                fmt::format(R"(<rsc_location id="{}"/>)", mirror.constraint)};
   CHECK(!forecast::check_mirrors_after(world.document, mirror_conditions(), {deletion}));
 }
 
@@ -365,7 +369,8 @@ TEST_CASE("A device that is busy, too small or not empty is refused before anyth
   CHECK((world.formats == 0 && !survey.directory.is_asserted));
 }
 
-TEST_CASE("A mirror whose standby is synchronizing, disconnected, diskless or split is blocked, and so is its service") {
+TEST_CASE(
+    "A mirror whose standby is synchronizing, disconnected, diskless or split is blocked, and so is its service") {
   MirrorWorld world;
   world.convert();
   CHECK(world.readiness("app-mirror").verdict != takeover::Verdict::blocked);
@@ -428,7 +433,8 @@ TEST_CASE("The state of DRBD is read from its events") {
       "exists resource name:app role:Primary suspended:no write-ordering:flush\n"
       "exists connection name:app conn-name:peer connection:Connected role:Secondary congested:no\n"
       "exists device name:app volume:0 minor:0 disk:UpToDate client:no size:1000 read:8\n"
-      "exists peer-device name:app conn-name:peer volume:0 replication:SyncSource peer-disk:Inconsistent out-of-sync:580\n"
+      "exists peer-device name:app conn-name:peer volume:0 replication:SyncSource peer-disk:Inconsistent "
+      "out-of-sync:580\n"
       "exists resource name:lone role:Secondary\nexists device name:lone volume:0 minor:1 disk:UpToDate\n"
       "exists device name:lone volume:1 minor:2 disk:Outdated\nexists -\n");
   const auto text = takeover::encode_drbd_states(states);
