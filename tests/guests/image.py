@@ -43,6 +43,7 @@ STORAGE_SERVERS = Contents("guests/storage", "drbd dm_mod nfsd nfs autofs4",
 MIRRORED_DATABASES = Contents("guests/mirror", "drbd i6300esb autofs4", "udev e2fsprogs drbd-utils postgresql mariadb-server",
                               """rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*
                               systemctl disable fstrim.timer postgresql mariadb
+                              cd /srv; apt-get download mariadb-server
                               # The tests use these tools. DRBD's handlers do not search this directory.
                               cd /usr/lib/relevo/compat; ln -s $PWD/pcs $PWD/crm_mon $PWD/crm_resource /usr/local/bin""",
                               relevo_packages=("relevo", "relevo-hostd"))

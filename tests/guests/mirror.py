@@ -8,6 +8,7 @@ import contextlib
 import time
 from collections.abc import Callable
 
+from cluster_update import start_update, wait_for_end
 from guest import Guest
 from image import need_guest_tools
 from labkit import expect, main, wait_until
@@ -18,6 +19,7 @@ from storage_cluster import CLUSTER_LINK, LIMIT, REPLICATION_LINK, Cluster, Stat
 from tutorial import Administrator
 
 ONLY_COPY = "only current copy"
+REINSTALL = "DEBIAN_FRONTEND=noninteractive dpkg --install /srv/mariadb-server_*.deb"
 
 
 class Run:
@@ -221,7 +223,31 @@ def split_brain(run: Run) -> None:
 
 
 def cluster_update(run: Run) -> None:
-    run.active.sh("relevo cluster update --reboot never --run true", 3 * LIMIT)
+    start_update(run.active, "touch /run/reboot-required")
+    expect("is complete" in wait_for_end(run.active), "the update reboots both nodes")
+
+
+def update_loses_module(run: Run) -> None:
+    """The standby is updated first. The command hides the module as a new kernel without it would."""
+    first = run.passive
+    start_update(run.active, "cd /lib/modules; mv */kernel/drivers/block/drbd/drbd.ko /srv; depmod; touch /run/reboot-required")
+    expect("has stopped" in wait_for_end(run.active), "the update stops")
+    expect(run.active.run("test -e /srv/drbd.ko").returncode != 0, "the second node is unchanged")
+    run.service.expect_no_loss()
+    first.sh(f"""mv /srv/drbd.ko /lib/modules/*/kernel/drivers/block/drbd; depmod; sync
+        relevo cluster update --cancel; relevo resource cleanup; relevo node unstandby {first.name}""")
+
+
+def replaced_node(run: Run) -> None:
+    """The standby loses everything that belongs to the mirror, as after a reinstallation with a new disk."""
+    new = run.passive
+    new.sh(f"""relevo cluster stop; rm -r /etc/drbd.d/{run.name}.* /etc/systemd/system/{run.name}*.d {run.service.database.directory}
+        wipefs --all --quiet /dev/vdb; systemctl daemon-reload; relevo cluster start --wait""", LIMIT)
+    command = f"relevo service update {run.name} --mirror"
+    wait_until("the status names the command", lambda: command in new.run("relevo status").stdout, LIMIT, 3)
+    new.sh(f"{command} /dev/vdb --yes", LIMIT)
+    run.settle()
+    run.move_to(new)
 
 
 def stop_and_start(run: Run) -> None:
@@ -234,13 +260,16 @@ def stop_and_start(run: Run) -> None:
 
 
 def reinstallation(run: Run) -> None:
-    """mariadb-install-db is what the package runs. It creates an empty database below the standby's mount point."""
+    """The package creates an empty database below the standby's mount point."""
     standby, database = run.passive, run.service.database
-    standby.sh("mariadb-install-db --user=mysql --skip-test-db >/dev/null; test -d /var/lib/mysql/mysql", LIMIT)
+    standby.sh(f"{REINSTALL}; test -d /var/lib/mysql/mysql", LIMIT)
     expect_refusal(standby, "relevo service override mariadb; systemctl start mariadb", "Assertion failed")
     standby.sh("relevo service override mariadb --end")
     expect_refusal(standby, "relevo service update mariadb --device none", "has a mirror")
     run.move_to(standby)
+    standby.sh(REINSTALL, LIMIT)
+    run.settle()
+    expect(run.active is standby and not Status(standby).failures(), "a reinstallation on the active node counts no failure")
     expect("INSERT INTO `earlier`" in standby.sh("mariadb-dump --all-databases | grep -o '^INSERT INTO `earlier`'"), "mariadb-dump works")
     expect("&& mount " in standby.sh("relevo service remove mariadb", LIMIT), "a removal says how to mount a disk")
     expect_refusal(standby, "systemctl start mariadb", "Assertion failed")
@@ -252,7 +281,7 @@ Fault = Callable[[Run], None]
 FIRST_FAULTS: list[Fault] = [move, active_loses_power, passive_loses_power]
 FAULTS: dict[str, list[Fault]] = {
     "postgresql": [*FIRST_FAULTS, hang, split, both_lost_stale_returns_first, both_lost_current_returns_first, stop_and_start,
-                   cluster_update, forced_recovery, split_brain, failed_disk],
+                   cluster_update, update_loses_module, replaced_node, forced_recovery, split_brain, failed_disk],
     "mariadb": [*FIRST_FAULTS, reinstallation],
 }
 SLOW_FAULTS: list[Fault] = [late_fence_of_passive, late_fence_of_active]

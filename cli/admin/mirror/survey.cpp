@@ -43,7 +43,7 @@ Result<std::optional<Record>> read_record(const std::string& name) {
   const auto text = io::read_file(record_path(name));
   if (!text && text.error().kind == ErrorKind::not_found) return std::nullopt;
   const auto stored = parse_json(text.value_or(""));
-  const auto record = hostd::decode<Record>(stored);
+  auto record = hostd::decode<Record>(stored);
   // A missing member must not make a mirror that is in use look unfinished.
   if (!stored.is_object() || !stored.value("is_in_use", nlohmann::json()).is_boolean() ||
       !check_syntax({.action = Action::initialize, .name = name, .device = record.device, .settings = record.settings}))

@@ -94,7 +94,7 @@ Status check_order(const Order& order, const Survey& node) {
   }
   if (order.action == Action::activate) return node.runs_units ? fail(text::units_not_stopped()) : Status();
   const auto state = node.state();
-  if (!node.is_in_use() || !state) return fail(text::not_running(order.name));
+  if (!state || (!node.is_in_use() && order.action != Action::connect)) return fail(text::not_running(order.name));
   if (order.action == Action::discard && state->is_primary()) return fail(text::discard_on_primary());
   if (order.action == Action::force && !state->has_usable_disk()) return fail(text::copy_unusable());
   return {};

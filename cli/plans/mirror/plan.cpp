@@ -108,8 +108,10 @@ Result<Plan> plan_copy(const Intent& intent, const Surveys& nodes, const std::st
   for (const auto& [node, survey] : nodes)
     if (auto fits = check_size(node, intent, survey, needed); !fits) return pass(fits.error());
 
+  // DRBD needs seconds to notice a lost peer, so the peer itself must answer before the commit.
   Plan plan{.tasks = {task(source, Action::guard), task(peer, Action::guard), task(source, Action::initialize),
-                      task(peer, Action::initialize), task(source, Action::copy), task(source, Action::commit)},
+                      task(peer, Action::initialize), task(source, Action::copy), task(peer, Action::connect),
+                      task(source, Action::commit)},
             .revert = abandonment(intent, source, peer),
             .hazard = setup::confirm_format(intent.order.device, source, peer, intent.service)};
   std::ranges::copy(completion(intent, peer, settings), std::back_inserter(plan.tasks));

@@ -587,7 +587,7 @@ class Update final : public procedure::StepMachine {
     if (rollout_ && rollout_->is_uncertain(state.document())) return unknown_outcome(cause);
     if (inverses_.empty()) return restore_units(state, cause.reason);
     failure_ = cause.reason;
-    summary_.info.push_back(msg::service::reverting());
+    if (rollout_) summary_.info.push_back(msg::service::reverting());
     const auto previous =
         operations_of(state.document(), {inverses_.rbegin(), inverses_.rend()}).and_then([&](auto operations) {
           return cib::apply(state.document(), {std::move(operations), "", "", "", state.now().at});
