@@ -32,6 +32,7 @@ class Contents(NamedTuple):
     kernel_options: str = "audit=0"
     dependent_packages: str = ""  # These depend on a package that relevo-compat provides, so they are installed with it.
     relevo_packages: tuple[str, ...] = RELEVO_PACKAGES
+    downloads: str = ""  # The files of these packages are in /srv, for a reinstallation.
 
 
 WATCHDOG_DRIVERS = Contents("guests", "i6300esb lpc_ich iTCO_wdt softdog")
@@ -43,10 +44,9 @@ STORAGE_SERVERS = Contents("guests/storage", "drbd dm_mod nfsd nfs autofs4",
 MIRRORED_DATABASES = Contents("guests/mirror", "drbd i6300esb autofs4", "udev e2fsprogs drbd-utils postgresql mariadb-server",
                               """rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*
                               systemctl disable fstrim.timer postgresql mariadb
-                              cd /srv; apt-get download mariadb-server
                               # The tests use these tools. DRBD's handlers do not search this directory.
                               cd /usr/lib/relevo/compat; ln -s $PWD/pcs $PWD/crm_mon $PWD/crm_resource /usr/local/bin""",
-                              relevo_packages=("relevo", "relevo-hostd"))
+                              relevo_packages=("relevo", "relevo-hostd"), downloads="mariadb-server")
 TRIAL_STARTS = Contents("guests/trial", "overlay veth loop", "udev nginx socat e2fsprogs",
                         "rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*; systemctl disable nginx")
 CLUSTER_FILE_SYSTEMS = Contents("guests/cluster-file-systems", "dlm gfs2 ocfs2 ocfs2_stack_user configfs dm_mod i6300esb autofs4",
@@ -170,7 +170,7 @@ class Image:
 
     def install(self, tree: Path) -> None:
         run_in(tree, f"""apt-get update; apt-get install -y --no-install-recommends /srv/packages/*.deb strace {self.contents.dependent_packages}
-            apt-get clean
+            apt-get clean; for package in {self.contents.downloads}; do (cd /srv; apt-get download $package); done
             cp /srv/files/*.service /etc/systemd/system; cp /srv/files/guest-commands /usr/local/sbin
             systemctl enable guest-network guest-commands; systemctl mask {' '.join(MASKED_UNITS)}
             rm -f /etc/hostname /etc/resolv.conf; systemd-machine-id-setup
