@@ -205,8 +205,10 @@ void judge_storage(const Hosts& hosts, const scheduler::ClusterState& cluster, F
     if (host.storage) {
       for (const auto& one : *host.storage) {
         // A warning would change the exit status for a cluster that an earlier release has passed.
-        const auto lesser = one.evidence.is(msg::mirror::handler_gives_up) ? Grade::pass : Grade::warn;
-        out.push_back({one.check, one.is_failure ? Grade::fail : lesser, name, one.resource, one.evidence, one.remedy});
+        const bool is_note = one.evidence.is(msg::mirror::handler_gives_up);
+        const auto lesser = is_note ? Grade::pass : Grade::warn;
+        out.push_back(
+            {one.check, one.is_failure ? Grade::fail : lesser, name, one.resource, one.evidence, one.remedy, is_note});
       }
       continue;
     }

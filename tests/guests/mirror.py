@@ -57,7 +57,10 @@ class Run:
 
 
 def move(run: Run) -> None:
+    source = run.active
+    source.sh(f"systemd-run --quiet --unit visitor --collect --working-directory {run.service.database.directory} sleep infinity")
     run.move_to(run.passive)
+    expect(source.run("systemctl -q is-active visitor").returncode != 0, "the unmount has ended a process that used the directory")
 
 
 def active_loses_power(run: Run) -> None:

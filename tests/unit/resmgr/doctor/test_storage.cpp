@@ -45,7 +45,8 @@ struct TableHost {
 
 std::string drbd_handlers(const std::string& prefix = "") {
   return fmt::format(
-      R"(handlers {{ fence-peer "{0}/usr/lib/drbd/crm-fence-peer.sh"; unfence-peer "{0}/usr/lib/drbd/crm-unfence-peer.sh"; }})",
+      R"(handlers {{ fence-peer "{0}/usr/lib/drbd/crm-fence-peer.sh --timeout 100000000 --dc-timeout 100000000"; )"
+      R"(unfence-peer "{0}/usr/lib/drbd/crm-unfence-peer.sh"; }})",
       prefix);
 }
 
@@ -120,6 +121,8 @@ TEST_CASE("a DRBD resource needs a fencing policy and its handlers") {
   const std::string common = "include \"drbd.d/common.conf\"; include \"drbd.conf\";\n";
   CHECK(host.check_drbd(common + "resource \"r0\" { }").empty());
   CHECK(host.check_drbd("resource r0 { template-file \"drbd.d/common.conf\"; }").empty());
+  CHECK(host.check_drbd(common + "resource r0 { handlers { fence-peer /usr/lib/drbd/crm-fence-peer.sh; } }") ==
+        "mirror.handler_gives_up ");
   CHECK(host.check_drbd("resource r0 { options { quorum majority; } }").empty());
   CHECK(host.check_drbd(common + "resource r0 { net { fencing dont-care; } }") == "doctor.drbd_no_fencing ");
   CHECK(host.check_drbd("resource r0 { # fencing resource-only;\n} skip { " + fenced_resource() +
