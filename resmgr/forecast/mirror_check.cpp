@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/message/codes/mirror.hpp"
+#include "resmgr/forecast/active_instances.hpp"
 #include "resmgr/forecast/forecast.hpp"
 #include "resmgr/model/mirror_attributes.hpp"
 #include "resmgr/takeover/mirrors.hpp"
@@ -18,6 +19,10 @@ std::vector<takeover::Mirror> mirrors_in(const cib::Document& document, LocalTim
 Status refuse_stop_of(const takeover::Mirror& mirror) {
   const auto& name = mirror.service.empty() ? mirror.resource : mirror.service;
   return fail(msg::mirror::only_current_copy(mirror.sole_current_node(), name, mirror.summary()));
+}
+
+bool is_running(const cib::Document& document, LocalTime now, const takeover::Mirror& mirror) {
+  return !active_instances(scheduler::read_cluster_state(document, now.at, now.utc_offset), mirror.resource).empty();
 }
 
 bool keeps_running(const cib::Document& document, const Conditions& conditions, const takeover::Mirror& mirror) {
@@ -43,13 +48,16 @@ Status check_mirrors_after(const cib::Document& document, const Conditions& cond
                            const std::vector<cib::Operation>& operations) {
   if (!has_service_mirror(document)) return {};
   for (const auto& mirror : mirrors_in(document, conditions.now)) {
-    if (mirror.service.empty() || mirror.is_redundant()) continue;
+    if (mirror.service.empty()) continue;
     // The resource manager reports an invalid change itself.
     const auto changed = cib::apply(document, {operations, "", "", "", conditions.now.at});
     if (!changed) return {};
     const auto all = mirrors_in(changed->document, conditions.now);
     const auto after = std::ranges::find(all, mirror.resource, &takeover::Mirror::resource);
-    if (after == all.end()) continue;
+    // DRBD's agent cannot demote an instance that has lost the settings of its clone.
+    if (after == all.end() && is_running(document, conditions.now, mirror))
+      return fail(msg::mirror::deleted_while_running(mirror.service));
+    if (after == all.end() || mirror.is_redundant()) continue;
     if (!mirror.constraint.empty() && after->constraint.empty())
       return fail(msg::mirror::constraint_needed(mirror.constraint, mirror.service, mirror.summary()));
     if (!after->is_disabled && !mirror.sole_current_node().empty() &&

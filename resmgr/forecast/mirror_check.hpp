@@ -18,7 +18,7 @@ Status check_mirrors_without(const cib::Document& document, LocalTime now, const
                              MirrorScope scope = MirrorScope::of_services);
 
 /// Fails if the change would stop the only current copy of a service's mirror, or would allow the promotion of the
-/// other one. A change that disables or deletes the mirror itself is intended, and passes.
+/// other one. It also fails if the change deletes a mirror that still runs. One that disables the mirror passes.
 Status check_mirrors_after(const cib::Document& document, const Conditions& conditions,
                            const std::vector<cib::Operation>& operations);
 

@@ -40,10 +40,11 @@ std::string superblock_tag(const std::string& device, const std::string& tag) {
 
 }  // namespace
 
-bool has_files_below_mount(const std::string& directory) {
+bool has_new_files_below_mount(const std::string& directory, const std::string& reference) {
   // The unmount affects only the new namespace.
-  const auto* script = R"(umount --lazy -- "$1" 2>/dev/null; [ ! -d "$1" ] || find "$1/" -mindepth 1 -print -quit)";
-  return run_tool("unshare", {"--mount", "sh", "-c", script, "sh", directory}) != "";
+  const auto* script =
+      R"(umount --lazy -- "$1" 2>/dev/null; [ ! -d "$1" ] || find "$1/" -type f -cnewer "$2" -print -quit)";
+  return run_tool("unshare", {"--mount", "sh", "-c", script, "sh", directory, reference}) != "";
 }
 
 void check_disk(const service::FileSystem& wanted, const service::FileSystem& mounted, service::NodeReport& report) {

@@ -10,7 +10,7 @@ namespace relevo::cli::service_command {
 /// `mounted` is what the service has mounted on this node now, or is empty.
 void check_disk(const service::FileSystem& wanted, const service::FileSystem& mounted, service::NodeReport& report);
 
-/// Returns whether the directory has entries of its own, which a mount may hide.
-[[nodiscard]] bool has_files_below_mount(const std::string& directory);
+/// Returns whether the directory itself, which a mount may hide, has a file that is newer than the file `reference`.
+[[nodiscard]] bool has_new_files_below_mount(const std::string& directory, const std::string& reference);
 
 }  // namespace relevo::cli::service_command

@@ -21,6 +21,7 @@
 #include "common/base/text.hpp"
 #include "common/io/file.hpp"
 #include "common/io/local_time.hpp"
+#include "common/message/codes/doctor.hpp"
 #include "common/message/codes/mirror_setup.hpp"
 #include "common/message/codes/service.hpp"
 #include "common/net/tcp_probe.hpp"
@@ -102,6 +103,11 @@ void add_takeover_findings(const io::Root& root, const LocalPart& part, service:
   }
   relevo::doctor::Findings findings;
   relevo::doctor::judge_takeover(hosts, findings);
+  // The change itself replaces or deletes the mount assertion. add_mount_assertions() reports one that would stay.
+  for (const auto& unit : part.service.definition.units) {
+    const auto unmet = msg::doctor::condition_failed("AssertPathIsMountPoint=" + unit_guard::asserted_mount(unit));
+    std::erase_if(findings, [&](const auto& one) { return one.evidence.find(msg::doctor::condition_failed) == unmet; });
+  }
   for (const auto& one : findings)
     if (!one.resource.empty())
       (one.grade == relevo::doctor::Grade::fail ? report.problems : report.warnings)
@@ -164,7 +170,10 @@ void add_mount_assertions(const LocalPart& part, bool is_forced, service::NodeRe
     if (!asserted.empty() && asserted != after && !service::is_listed(part.previous.definition.units, unit))
       report.problems.push_back(mount_assertion_note(unit));
   }
-  if (!before.empty() && after.empty() && !is_forced && has_files_below_mount(before))
+  if (before.empty() || !after.empty() || is_forced) return;
+  // Older files are those that the service had before its file system, and the user asks to return to them.
+  if (const auto assertions = unit_guard::assertion_paths(before);
+      !assertions.empty() && has_new_files_below_mount(before, assertions.front()))
     report.problems.push_back(msg::mirror_setup::hidden_files(before));
 }
 

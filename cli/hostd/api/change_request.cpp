@@ -394,6 +394,8 @@ tl::expected<PlannedChange, Rejection> plan_change(const ChangeRequest& wanted, 
   }
   if (request.action == "undo") {
     if (auto undo_status = plan_undo_change(document, context, planned); !undo_status) return pass(undo_status.error());
+    if (const auto kept = forecast::check_mirrors_after(document, context.conditions, planned.operations); !kept)
+      return pass(Error(kept.error().reason, ErrorKind::invalid));
     return planned;
   }
   if (request.action == "cleanup") {

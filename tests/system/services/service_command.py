@@ -248,6 +248,9 @@ def disk(lab: Lab) -> None:
     shell(lab, "nodo2", add)
     wait_page(lab, "shared")
     expect_failure(lab, "relevo undo --yes", "--device none")
+    for node in lab.nodes():
+        shell(lab, node, "mountpoint -q /var/www/html || touch /var/www/html/from-a-package")
+    expect_failure(lab, f"{UPDATE_NGINX} --device none", "new files below the mount point")
     expect_failure(lab, f"{UPDATE_NGINX} --directory /etc/nginx", "previous configuration")
     wait_page(lab, "shared")
     expect(fail_counts(lab) == 0, "the changes of the file system leave no failure")
@@ -258,6 +261,7 @@ def disk(lab: Lab) -> None:
     wait_page(lab, "written")
     shell(lab, "nodo2", "relevo service remove nginx")
     expect(not shell(lab, "nodo2", "findmnt /var/www/html", check=False), "remove unmounts the file system")
+    expect("Assertion failed" in shell(lab, "nodo2", "systemctl start nginx", check=False), "the unit does not start without its mount")
 
 
 def update(lab: Lab) -> None:

@@ -276,7 +276,13 @@ TEST_CASE("A completed conversion is not repeated, even after its configuration 
   world.succeed(world.request);
   CHECK(xml::print(world.document.configuration()) == configuration);
 
+  const auto may_delete = [&] {
+    const auto operations = deletion_of(world.document, world.status().service).operations;
+    return forecast::check_mirrors_after(world.document, mirror_conditions(), operations).has_value();
+  };
+  CHECK(!may_delete());
   world.change(stop_service(world.document, world.status().service));
+  CHECK(may_delete());
   const auto deletion = deletion_of(world.document, world.status().service);
   CHECK(deletion.warnings.empty());
   world.change(deletion.operations);
