@@ -108,6 +108,7 @@ UserMessage mirror_advice(const Mirror& mirror) {
                   : text::replace_disk_by_hand(copy->node, mirror.name);
   if (const auto* copy = first(CopyState::stopped); copy != nullptr && copy->is_expected && is_own)
     return text::initialize_if_replaced(copy->node, mirror.service);
+  if (mirror.copies.size() < 2 && is_own) return text::add_second_node(mirror.service);
   const bool all_run = std::ranges::all_of(mirror.copies, [](const auto& one) { return one.drbd.has_value(); });
   return all_run && first(CopyState::synchronizing) == nullptr ? text::check_network() : text::recovers_by_itself();
 }

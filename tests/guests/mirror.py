@@ -134,7 +134,7 @@ def boot_alone(run: Run, stale: Guest) -> None:
     wait_until("the status says why the database is stopped", lambda: advice in stale.run("relevo status").stdout, LIMIT, 3)
     wait_until_idle(stale)
     expect("Primary/" not in stale.sh("cat /proc/drbd"), "the stale copy is not promoted")
-    expect_refusal(stale, advice, "will be lost")
+    expect_refusal(stale, f"{advice} --yes", "would bring back its own copy")
 
 
 def lose_both(run: Run, is_stale_first: bool) -> None:
@@ -168,10 +168,18 @@ def forced_recovery(run: Run) -> None:
         lost.sh("for number in 1 2 3 4 5; do relevo node attribute node1 rack=$number; done; sync")
         run.cluster.switch.cut(lost)
         boot_alone(run, stale)
-        stale.sh(f"relevo service recover {run.name} --keep {stale.name} --yes", LIMIT)
+        command = f"relevo service recover {run.name} --keep {stale.name}"
+        stale.sh(f"relevo cluster node remove {lost.name} --force", LIMIT)
+        expect_refusal(stale, command, "will be lost")
+        stale.sh(f"{command} --yes", LIMIT)
     run.serve_alone(stale)
-    boot_and_join(run.cluster, lost)
-    command = f"relevo service recover {run.name} --keep {stale.name}"
+    run.cluster.switch.boot(lost)
+    time.sleep(20)
+    run.serve_alone(stale)
+    lost.sh("relevo cluster destroy --force", LIMIT)
+    address = f"addr=192.0.2.1{lost.name[-1]}"
+    stale.sh(f"""relevo host auth -u hacluster -p secret {lost.name} {address}
+        relevo cluster node add {lost.name} {address} --start --enable""", LIMIT)
     wait_until("the status reports the split-brain", lambda: command in lost.run("relevo status").stdout, LIMIT, 3)
     run.serve_alone(stale)
     expect(run.active is stale, "the return of the other node does not revoke the decision")

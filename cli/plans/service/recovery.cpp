@@ -19,7 +19,7 @@ namespace relevo::cli::service {
 namespace {
 
 /// Returns the commit that allows the promotion only on `node`. The handler accepts only its own form of the rule.
-Step promote_only_on(const cib::Document& document, const Service& service, const std::string& node, bool is_alone) {
+Step promote_only_on(const cib::Document& document, const Service& service, const std::string& node) {
   const edit::Draft draft(document);
   const auto prefix = model::drbd_constraint_prefix + service.definition.mirror->name;
   const auto& clone = service.mirror_clone_id;
@@ -33,11 +33,6 @@ Step promote_only_on(const cib::Document& document, const Service& service, cons
   for (const auto& [name, value] : edit::Pairs{{"attribute", "#uname"}, {"operation", "ne"}, {"value", node}})
     xml::set_attribute(test, name, value);
   auto operations = draft.operations();
-  // The absent node can have a later configuration, whose constraint favors its own copy. If that won on its return,
-  // the service would move to the discarded data, and clients would lose their writes since this command.
-  if (is_alone)
-    operations.push_back(
-        {cib::Verb::modify, "cib", fmt::format(R"(<cib admin_epoch="{}"/>)", document.version().admin_epoch + 1)});
   return operations.empty() ? Step{} : commit_step_for(std::move(operations));
 }
 
@@ -70,13 +65,14 @@ class Recovery final : public procedure::StepMachine {
     const auto cluster = scheduler::read_cluster_state(document, state.now().at, state.now().utc_offset);
     for (const auto& one : cluster.nodes) {
       if (one.kind != scheduler::NodeKind::cluster) continue;
-      if (one.unclean || (!one.online && !cluster.quorum)) return fail(msg::mirror_setup::peer_not_fenced(one.name));
-      if (one.online) online_.emplace_back(one.name);
+      // A node that returns can bring its own configuration, whose constraint favors its own copy. The service would
+      // then move to the discarded data, and clients would lose their writes since this command.
+      if (!one.online || one.unclean) return fail(msg::mirror_setup::peer_may_return(one.name));
+      online_.emplace_back(one.name);
     }
     const auto perform = [this](std::function<Status()> action) { steps_.add(procedure::action(std::move(action))); };
     perform([this] { return decide(); });
-    steps_.add(procedure::derived_step(
-        [this](const auto& now) { return promote_only_on(now, service_, kept_, online_.size() < 2); }));
+    steps_.add(procedure::derived_step([this](const auto& now) { return promote_only_on(now, service_, kept_); }));
     steps_.add(procedure::derived_step(
         [this](const auto&) { return Step{.kind = Step::Kind::wait, .time = transition_limit_of(service_)}; }, true));
     perform([this] {
