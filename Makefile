@@ -41,16 +41,16 @@ DEPS_TARGETS := deps deps-build deps-tests deps-deb deps-dist deps-optional deps
 DEPENDENCIES := packaging/dependencies.sh
 
 # Each takes a preset and its build directory.
-configure = [ -f $(2)/build.ninja ] || cmake --log-level=WARNING --preset $(1) -B $(2) -D RELEVO_TESTS=OFF
-configure_with_tests = { [ -f $(2)/build.ninja ] && grep -q '^RELEVO_TESTS:BOOL=ON' $(2)/CMakeCache.txt; } || \
-  cmake --log-level=WARNING --preset $(1) -B $(2) -D RELEVO_TESTS=ON
+run_cmake = { packaging/toolchain.sh check && cmake --log-level=WARNING --preset $(1) -B $(2) -D RELEVO_TESTS=$(3); }
+configure = [ -f $(2)/build.ninja ] || $(call run_cmake,$(1),$(2),OFF)
+configure_with_tests = { [ -f $(2)/build.ninja ] && grep -q '^RELEVO_TESTS:BOOL=ON' $(2)/CMakeCache.txt; } || $(call run_cmake,$(1),$(2),ON)
 CONFIGURE = $(call configure,release,$(BUILD))
 CONFIGURE_WITH_TESTS = $(call configure_with_tests,release,$(BUILD))
 RUN_TESTS = python3 -B tests/support/run_tests.py --jobs $(JOBS) $(if $(LABS),--labs $(LABS)) \
   $(if $(ALLOWED_SKIPS),--allowed-skips $(ALLOWED_SKIPS))
 
 .PHONY: all build programs demo test quick soak soak-list soak-record search test-list test-services test-sanitizers build-sanitizers check-platforms install \
-  uninstall deb dist repo chaos web-packages web-check bench lint format verify clean help check-deps deps-moto deps-witness deps-kubelet $(DEPS_TARGETS)
+  uninstall deb dist repo chaos web-packages web-check bench lint format verify clean help check-deps check-node deps-moto deps-witness deps-kubelet $(DEPS_TARGETS)
 
 all: build
 
@@ -63,14 +63,14 @@ deps-moto:
 	  command -v micromamba >/dev/null || { echo "Cannot install moto: micromamba is missing. Install micromamba, or the package python3-moto." >&2; exit 1; }; \
 	  micromamba create --yes --quiet --prefix $(CURDIR)/build/moto --override-channels --channel conda-forge moto=5; }
 
-# The tests of the witness need MinIO and Azurite, which Debian does not have. Azurite needs a newer Node.js than Debian's.
+# The tests of the witness need MinIO and Azurite, which Debian does not have.
 WITNESS_SERVERS = $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/relevo-tests/witness-servers
-deps-witness:
+deps-witness: check-node
 	@"$(WITNESS_SERVERS)/bin/minio" --version >/dev/null 2>&1 || { \
 	  command -v micromamba >/dev/null || { echo "Cannot install MinIO and Azurite: micromamba is missing. Install micromamba, or put minio and azurite-blob in PATH." >&2; exit 1; }; \
-	  micromamba create --yes --quiet --prefix "$(WITNESS_SERVERS)" --override-channels --channel conda-forge minio-server=2025 nodejs=22; }
-	@[ -x "$(WITNESS_SERVERS)/bin/azurite-blob" ] || PATH="$(WITNESS_SERVERS)/bin:$$PATH" \
-	  npm install --global --ignore-scripts --loglevel=error --no-audit --no-fund --prefix "$(WITNESS_SERVERS)" azurite@3.37
+	  micromamba create --yes --quiet --prefix "$(WITNESS_SERVERS)" --override-channels --channel conda-forge minio-server=2025; }
+	@[ -x "$(WITNESS_SERVERS)/bin/azurite-blob" ] || \
+	  npm install --global --ignore-scripts --loglevel=error --no-audit --no-fund --prefix "$(WITNESS_SERVERS)" azurite@3.38
 
 # The test of the static pod needs a kubelet, which Debian does not have.
 KUBELET = $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/relevo-tests/kubelet
@@ -78,6 +78,11 @@ deps-kubelet:
 	@"$(KUBELET)/bin/kubelet" --version >/dev/null 2>&1 || { \
 	  command -v micromamba >/dev/null || { echo "Cannot install the kubelet: micromamba is missing. Install micromamba, or put kubelet in PATH." >&2; exit 1; }; \
 	  micromamba create --yes --quiet --prefix "$(KUBELET)" --override-channels --channel conda-forge kubernetes-node=1.34; }
+
+# Only the tests use Node.js.
+check-node:
+	@[ "$$(node -p 'parseInt(process.versions.node)' 2>/dev/null)" -ge 26 ] 2>/dev/null && command -v npm >/dev/null || \
+	  { echo "The tests of the web UI and of the witness need Node.js 26 or later, with npm. Install it, and try again." >&2; exit 1; }
 
 check-deps:
 	@$(DEPENDENCIES) check deps build
@@ -179,11 +184,11 @@ install: programs
 	  echo "Warning: the package relevo is also installed, and removing it later stops the cluster. Run 'apt remove relevo' first."; fi
 	@echo "Installed in $(DESTDIR)$(PREFIX). The manual is in $(PREFIX)/share/doc/relevo/guide."
 
-# packaging/debian/control describes the packages.
+# packaging/debian/control describes the packages. dpkg does not check the build dependencies, because GCC and CMake need not be packages.
 deb:
 	@$(DEPENDENCIES) check deps-deb $(GROUPS_deps-deb)
 	@rm -rf $(BUILD)/deb && mkdir -p $(BUILD)/deb/relevo && cp -r packaging/debian $(BUILD)/deb/relevo/
-	@cd $(BUILD)/deb/relevo && RELEVO_BUILD=$(abspath $(BUILD)) RELEVO_SOURCE=$(CURDIR) dpkg-buildpackage -b -us -uc > ../build.log 2>&1 || { tail -n 20 ../build.log; exit 1; }
+	@cd $(BUILD)/deb/relevo && RELEVO_BUILD=$(abspath $(BUILD)) RELEVO_SOURCE=$(CURDIR) dpkg-buildpackage -b -us -uc --no-check-builddeps > ../build.log 2>&1 || { tail -n 20 ../build.log; exit 1; }
 	@ls $(BUILD)/deb/*.deb
 
 # The portable programs contain static libraries of Debian 12. Those of a later release need a newer glibc.
@@ -192,7 +197,7 @@ dist:
 	  { echo "'make dist' needs Debian 12 on x86-64. Run it in a container or a virtual machine with that system." >&2; exit 1; }
 	@[ -n "$(ARCHITECTURES)" ] && [ -z "$(filter-out amd64 arm64,$(ARCHITECTURES))" ] || { echo "ARCHITECTURES accepts amd64 and arm64." >&2; exit 2; }
 	@$(DEPENDENCIES) check deps-dist build deb dist $(filter arm64,$(ARCHITECTURES))
-	@$(if $(filter arm64,$(ARCHITECTURES)),packaging/dist/arm64_sysroot.sh build/sysroot-arm64)
+	@$(if $(filter arm64,$(ARCHITECTURES)),packaging/toolchain.sh arm64 build/toolchain-arm64 && packaging/dist/arm64_sysroot.sh build/sysroot-arm64)
 	@rm -rf build/dist
 	@set -e; for architecture in $(ARCHITECTURES); do \
 	  $(call configure,portable-$$architecture,build/portable-$$architecture); \
@@ -229,9 +234,8 @@ chaos: programs
 	  $(if $(SEED),--seed $(SEED)) $(CHAOS)
 
 # The type checker and the accessibility checker of the web UI come from npm.
-web-packages:
-	@command -v npm >/dev/null || { echo "Cannot download the tools that check the web UI: npm is missing. Install the npm package." >&2; exit 1; }
-	@npm install --loglevel=error --no-audit --no-fund --prefix build/npm typescript@5 preact@11 axe-core@4
+web-packages: check-node
+	@npm install --loglevel=error --no-audit --no-fund --prefix build/npm typescript@7 preact@11 axe-core@4
 
 web-check soak: export RELEVO_NODE_MODULES = $(CURDIR)/build/npm/node_modules
 web-check soak: export RELEVO_AXE = $(RELEVO_NODE_MODULES)/axe-core/axe.min.js
@@ -256,7 +260,7 @@ verify: test
 	@tests/model/run
 
 clean:
-	rm -rf $(BUILD) build/quick build/asan build/portable-* build/sysroot-arm64 build/dist
+	rm -rf $(BUILD) build/quick build/asan build/portable-* build/sysroot-arm64 build/toolchain-arm64 build/dist
 
 help:
 	@echo "Build and install"

@@ -14,11 +14,12 @@ function(relevo_agent provider type)
     RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/ocf/resource.d/${provider})
   if(NOT RELEVO_SANITIZE AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # With the C++ libraries inside, the loader finds only the C library: half the time from exec to answer.
-    if(NOT RELEVO_PORTABLE)
+    if(NOT RELEVO_STATIC_RUNTIME)
       target_sources(${target} PRIVATE static_format.cpp)
     endif()
     # mold would make the agent load libm for JSON code that --gc-sections has removed. GNU ld does not.
-    target_link_options(${target} PRIVATE -static-libstdc++ -static-libgcc -Wl,--as-needed -fuse-ld=bfd)
+    target_link_options(${target} PRIVATE -static-libstdc++ -static-libgcc -Wl,--as-needed)
+    set_target_properties(${target} PROPERTIES LINKER_TYPE BFD)
   endif()
 endfunction()
 

@@ -1,5 +1,6 @@
 // Compiles the non-inline parts of fmt into an agent, so that the loader has no shared C++ library to find.
-// That halves the time from exec to the agent's answer. The portable programs contain it too. Supports fmt 9 to 12.
+// That halves the time from exec to the agent's answer. Programs with a static C++ runtime contain it too.
+// Supports fmt 9 to 12.
 #include <fmt/format-inl.h>
 
 FMT_BEGIN_NAMESPACE

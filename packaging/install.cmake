@@ -64,7 +64,7 @@ add_library(relevo-client STATIC $<TARGET_OBJECTS:relevo_membership_client> $<TA
 set_target_properties(relevo-client PROPERTIES LINKER_LANGUAGE CXX)
 if(RELEVO_PORTABLE)
   # The client library needs the fmt of the distribution, so it is not portable.
-  install(CODE "execute_process(COMMAND ${CMAKE_SOURCE_DIR}/packaging/dist/third_party.sh
+  install(CODE "execute_process(COMMAND ${CMAKE_SOURCE_DIR}/packaging/dist/third_party.sh ${CMAKE_CXX_COMPILER_VERSION}
     OUTPUT_FILE ${CMAKE_BINARY_DIR}/third-party.txt COMMAND_ERROR_IS_FATAL ANY)")
   install(FILES ${CMAKE_BINARY_DIR}/third-party.txt DESTINATION ${CMAKE_INSTALL_DOCDIR})
   return()

@@ -7,14 +7,16 @@ function(relevo_require_version name found minimum)
       "Run 'make deps' as root, or 'make deps-tests' to build the tests too.")
   elseif(found VERSION_LESS minimum)
     message(FATAL_ERROR "Relevo needs ${name} ${minimum} or later, but found version ${found}. "
-      "Install a newer version, or build on Debian 12, Ubuntu 24.04 or a later distribution.")
+      "Install a newer version. docs/guide/install.md lists what a build needs.")
   endif()
 endfunction()
 
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  relevo_require_version(GCC "${CMAKE_CXX_COMPILER_VERSION}" 12)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CROSSCOMPILING)
+  relevo_require_version(GCC "${CMAKE_CXX_COMPILER_VERSION}" 15)  # the newest cross compiler that `make deps-dist` can install
+elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  relevo_require_version(GCC "${CMAKE_CXX_COMPILER_VERSION}" 16)
 elseif(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-  relevo_require_version(Clang "${CMAKE_CXX_COMPILER_VERSION}" 16)
+  relevo_require_version(Clang "${CMAKE_CXX_COMPILER_VERSION}" 22)
 endif()
 
 find_package(fmt QUIET)
@@ -54,7 +56,6 @@ pkg_check_modules(PAM REQUIRED IMPORTED_TARGET pam)
 block(SCOPE_FOR VARIABLES)
   if(RELEVO_PORTABLE)
     set(CMAKE_FIND_LIBRARY_SUFFIXES .a)
-    set_target_properties(pugixml::pugixml PROPERTIES INTERFACE_LINK_LIBRARIES pugixml::static)
   endif()
   find_package(BZip2 REQUIRED)  # pe-input files are compressed with it
   pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
@@ -69,13 +70,21 @@ target_include_directories(relevo_asio SYSTEM INTERFACE ${RELEVO_BOOST_INCLUDE_D
 target_compile_definitions(relevo_asio INTERFACE BOOST_ASIO_NO_DEPRECATED)
 target_link_libraries(relevo_asio INTERFACE Threads::Threads)
 
+# A process must have only one C++ runtime, so the C++ libraries are linked statically with it. Debian has no archive of fmt.
 # The portable programs differ only in how they are linked, so a compiler cache shares their objects with a release build.
-# Debian has no archive of fmt, and glibc 2.34 lacks a few functions that the programs call.
-if(RELEVO_PORTABLE)
-  add_library(relevo_portable_objects OBJECT ${CMAKE_SOURCE_DIR}/agents/static_format.cpp ${CMAKE_SOURCE_DIR}/packaging/dist/old_glibc.cpp)
-  target_link_libraries(relevo_portable_objects PRIVATE fmt::fmt)
-  add_library(relevo_portable INTERFACE)
-  target_link_libraries(relevo_portable INTERFACE relevo_portable_objects $<TARGET_OBJECTS:relevo_portable_objects>)
-  link_libraries(relevo_portable)
+if(RELEVO_STATIC_RUNTIME)
+  if(NOT TARGET pugixml::static)
+    message(FATAL_ERROR "This build links the C++ runtime statically, so it needs libpugixml.a, which is not installed. "
+      "Install it, or use the distribution's own compiler.")
+  endif()
+  set_target_properties(pugixml::pugixml PROPERTIES INTERFACE_LINK_LIBRARIES pugixml::static)
+  add_library(relevo_runtime_objects OBJECT ${CMAKE_SOURCE_DIR}/agents/static_format.cpp)
+  if(RELEVO_PORTABLE)
+    target_sources(relevo_runtime_objects PRIVATE ${CMAKE_SOURCE_DIR}/packaging/dist/old_glibc.cpp)
+  endif()
+  target_link_libraries(relevo_runtime_objects PRIVATE fmt::fmt)
+  add_library(relevo_runtime INTERFACE)
+  target_link_libraries(relevo_runtime INTERFACE relevo_runtime_objects $<TARGET_OBJECTS:relevo_runtime_objects>)
+  link_libraries(relevo_runtime)
   add_link_options(-static-libstdc++ -static-libgcc LINKER:--as-needed LINKER:--exclude-libs,ALL)
 endif()

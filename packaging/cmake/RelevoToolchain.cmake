@@ -21,7 +21,7 @@ if(RELEVO_WERROR)
   add_compile_options(-Werror)
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # GCC 12 reports these inside its own library's inlined code.
+  # GCC reports these inside its own library's inlined code.
   add_compile_options(-Wno-error=maybe-uninitialized -Wno-error=restrict -Wno-error=array-bounds
     -Wno-error=stringop-overflow -Wno-error=dangling-pointer -Wno-error=free-nonheap-object)
   # GCC spends about a fifth of its parsing time collecting garbage. With enough memory, it can wait until it uses 1 GiB.
@@ -31,10 +31,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   if(memory_per_core GREATER 3000)
     add_compile_options(--param=ggc-min-heapsize=1048576)
   endif()
-  if(CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
-    # This warning guesses from a function's signature, and reports lookups that take a temporary key.
-    add_compile_options(-Wno-dangling-reference)
-  endif()
+  # This warning guesses from a function's signature, and reports lookups that take a temporary key.
+  add_compile_options(-Wno-dangling-reference)
 else()
   # A view of a temporary string is an error in every preset with Clang: GCC does not see it.
   add_compile_options(-Werror=dangling-gsl)
@@ -53,6 +51,30 @@ if(RELEVO_FUZZ)
   add_compile_definitions(_GLIBCXX_ASSERTIONS)
 endif()
 
+# Clang uses the C++ library of the GCC in PATH. By itself, it would choose that of the distribution, which can be older.
+set(gcc ${CMAKE_CXX_COMPILER})
+if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  find_program(RELEVO_GCC g++ REQUIRED)
+  set(gcc ${RELEVO_GCC})
+  execute_process(COMMAND ${gcc} -print-libgcc-file-name OUTPUT_VARIABLE libgcc COMMAND_ERROR_IS_FATAL ANY)
+  cmake_path(GET libgcc PARENT_PATH gcc_directory)
+  add_compile_options(--gcc-install-dir=${gcc_directory})
+  add_link_options(--gcc-install-dir=${gcc_directory})
+endif()
+
+# A GCC that was installed beside the distribution's own brings a newer C++ runtime, which the nodes do not have.
+# The programs then contain that runtime, so that they can be packaged and copied. The sanitizers need the shared one.
+execute_process(COMMAND ${gcc} -print-file-name=libstdc++.so OUTPUT_VARIABLE runtime OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+file(REAL_PATH ${runtime} runtime)
+set(RELEVO_STATIC_RUNTIME ${RELEVO_PORTABLE})
+if(NOT runtime MATCHES "^(/usr)?/lib(64)?/")
+  if(RELEVO_SANITIZE)
+    cmake_path(GET runtime PARENT_PATH CMAKE_BUILD_RPATH)
+  else()
+    set(RELEVO_STATIC_RUNTIME ON)
+  endif()
+endif()
+
 # Every build is hardened, so that no sequence of commands can install or package one that is not.
 include(CheckPIESupported)
 check_pie_supported(LANGUAGES CXX)
@@ -69,7 +91,7 @@ if(CCACHE_PROGRAM AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
 endif()
 find_program(MOLD_PROGRAM mold)
 if(MOLD_PROGRAM AND NOT RELEVO_FUZZ AND NOT CMAKE_CROSSCOMPILING)  # a cross compiler does not find it
-  add_link_options(-fuse-ld=mold)
+  set(CMAKE_LINKER_TYPE MOLD)
 endif()
 add_link_options(LINKER:--gc-sections)  # a program uses few of the JSON members that common/message compiles
 add_compile_definitions(RELEVO_INTERNAL)  # hides what common/base/result.hpp offers only to users of the client library

@@ -1,9 +1,19 @@
-# Cross-compiles for arm64 with Debian's compiler. arm64_sysroot.sh downloads the libraries.
+# Cross-compiles for arm64. packaging/toolchain.sh downloads the compiler, and arm64_sysroot.sh downloads Debian's libraries.
 set(CMAKE_SYSTEM_NAME Linux)
 set(CMAKE_SYSTEM_PROCESSOR aarch64)
-set(CMAKE_C_COMPILER aarch64-linux-gnu-gcc)
-set(CMAKE_CXX_COMPILER aarch64-linux-gnu-g++)
-cmake_path(SET CMAKE_SYSROOT NORMALIZE ${CMAKE_CURRENT_LIST_DIR}/../../build/sysroot-arm64)
+cmake_path(SET builds NORMALIZE ${CMAKE_CURRENT_LIST_DIR}/../../build)
+set(CMAKE_C_COMPILER ${builds}/toolchain-arm64/bin/aarch64-linux-gnu-gcc)
+set(CMAKE_CXX_COMPILER ${builds}/toolchain-arm64/bin/aarch64-linux-gnu-g++)
+set(CMAKE_SYSROOT ${builds}/sysroot-arm64)
+# This compiler does not search Debian's directories for the architecture by itself.
+set(CMAKE_LIBRARY_ARCHITECTURE aarch64-linux-gnu)
+set(libraries ${CMAKE_SYSROOT}/usr/lib/aarch64-linux-gnu)
+foreach(language C CXX)
+  set(CMAKE_${language}_FLAGS_INIT "-idirafter ${CMAKE_SYSROOT}/usr/include/aarch64-linux-gnu -B${libraries}")
+endforeach()
+foreach(kind EXE SHARED MODULE)
+  set(CMAKE_${kind}_LINKER_FLAGS_INIT "-Wl,-rpath-link,${libraries}:${CMAKE_SYSROOT}/lib/aarch64-linux-gnu")
+endforeach()
 # This processor has no pointer authentication, which QEMU emulates very slowly.
 set(CMAKE_CROSSCOMPILING_EMULATOR qemu-aarch64-static -cpu neoverse-n1 -L ${CMAKE_SYSROOT})
 set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)

@@ -9,7 +9,7 @@ libraries=$("$(dirname "$0")/../dependencies.sh" list build | grep -e '-dev$' | 
 [ "$(cat "$directory/packages" 2>/dev/null)" != "$libraries" ] || exit 0
 rm -rf "$directory"
 mkdir -p "$(dirname "$directory")"
-mmdebstrap --quiet --mode=chrootless --variant=extract --architectures=arm64 --include="${libraries}libc6-dev,catch2" bookworm "$directory"
+mmdebstrap --quiet --mode=chrootless --variant=extract --architectures=arm64 --include="${libraries}catch2" bookworm "$directory"
 # An absolute link would lead to the libraries of this machine.
 find "$directory" -type l -lname '/*' | while read -r link; do
   ln -sfnr "$directory$(readlink "$link")" "$link"

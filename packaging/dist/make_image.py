@@ -26,8 +26,7 @@ PROCESSORS = {"X86-64": ("amd64", "x86_64-linux-gnu", "lib64/ld-linux-x86-64.so.
               "AArch64": ("arm64", "aarch64-linux-gnu", "lib/ld-linux-aarch64.so.1")}
 # The package that has the license of each library. Its name is otherwise that of the file, as in libzstd.so.1 and libzstd1.
 PACKAGES = {"libc.so.6": "libc6", "libm.so.6": "libc6", "libcrypto.so.3": "libssl3", "libbz2.so.1.0": "libbz2-1.0", "liblz4.so.1": "liblz4-1",
-            "libgcc_s.so.1": "gcc-12-base", "libstdc++.so.6": "gcc-12-base", "libncursesw.so.6": "libtinfo6", "libpugixml.so.1": "libpugixml1v5",
-            "libyaml-0.so.2": "libyaml-0-2"}
+            "libncursesw.so.6": "libtinfo6", "libyaml-0.so.2": "libyaml-0-2"}
 
 Content = bytes | str | None  # of a file, a symbolic link or a directory
 

@@ -22,7 +22,7 @@ Group:          Productivity/Clustering/HA
 Packager:       Relevo developers <relevo@example.org>
 Summary:        High-availability cluster manager
 License:        Apache-2.0
-BuildRequires:  boost-devel >= 1.81, bzip2-devel, cmake >= 3.25, golang-github-evanw-esbuild, expected-devel, fmt-devel >= 9, gcc-c++ >= 12
+BuildRequires:  boost-devel >= 1.81, bzip2-devel, cmake >= 4.4, golang-github-evanw-esbuild, expected-devel, fmt-devel >= 9, gcc-c++ >= 16
 BuildRequires:  json-devel >= 3.11, libsodium-devel, ncurses-devel, ninja-build, openssl-devel >= 3, pam-devel
 BuildRequires:  audit-libs-devel, corosynclib-devel, libcurl-devel, libyaml-devel, pugixml-devel, python3, systemd-devel
 Requires:       systemd

@@ -36,7 +36,7 @@ class Baseline(unittest.TestCase):
     def test_exceptions_work_with_the_static_runtime_and_glibc_2_34(self) -> None:
         source = "#include <vector>\nint main() { try { return std::vector<int>().at(0); } catch (...) { return 42; } }"
         with tempfile.TemporaryDirectory() as directory:
-            subprocess.run(["c++", "-std=c++20", "-xc++", "-", CHECK.with_name("old_glibc.cpp"), "-static-libstdc++", "-static-libgcc",
+            subprocess.run(["c++", "-std=c++23", "-xc++", "-", CHECK.with_name("old_glibc.cpp"), "-static-libstdc++", "-static-libgcc",
                             "-o", f"{directory}/program"], input=source, text=True, check=True)
             self.assertEqual(subprocess.run([f"{directory}/program"], check=False).returncode, 42)
             done = subprocess.run([sys.executable, CHECK, directory], capture_output=True, text=True, check=False)

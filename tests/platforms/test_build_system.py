@@ -47,8 +47,8 @@ class Configuration(InTemporaryDirectory):
         self.assert_refused(f"-Dfmt_DIR={self.directory}", "needs fmt 9 or later, but found version 8.1.1")
 
     def test_an_old_gcc_is_refused(self) -> None:
-        override = self.write("old.cmake", "set(CMAKE_CXX_COMPILER_ID GNU)\nset(CMAKE_CXX_COMPILER_VERSION 11.4.0)\n")
-        self.assert_refused(f"-DCMAKE_PROJECT_INCLUDE={override}", "needs GCC 12 or later, but found version 11.4.0")
+        override = self.write("old.cmake", "set(CMAKE_CXX_COMPILER_ID GNU)\nset(CMAKE_CXX_COMPILER_VERSION 15.2.0)\n")
+        self.assert_refused(f"-DCMAKE_PROJECT_INCLUDE={override}", "needs GCC 16 or later, but found version 15.2.0")
 
     def test_the_product_needs_nothing_from_the_tests_directory(self) -> None:
         source = self.directory / "source"
@@ -130,7 +130,7 @@ class Selection(InTemporaryDirectory):
         super().setUp()
         tests = {"unit_cib": "tests/unit/resmgr/cib", "link.resmgr_cib": "resmgr/cib", "totem": "tests/unit/membership/totem",
                  "system.kills": "tests/system/cib", "plan_check.mutations": "tests/plan_check"}
-        self.write("CMakeLists.txt", "cmake_minimum_required(VERSION 3.25)\nproject(example NONE)\nenable_testing()\n"
+        self.write("CMakeLists.txt", "cmake_minimum_required(VERSION 4.4)\nproject(example NONE)\nenable_testing()\n"
                    + "".join(f"add_subdirectory({directory})\n" for directory in tests.values()))
         for name, directory in tests.items():
             file = f"${{CMAKE_BINARY_DIR}}/built/{name}"

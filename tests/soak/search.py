@@ -46,7 +46,7 @@ GROUPS = [
     ],
     # Each batch builds its own fuzzer, so none can run an outdated one. The first batch also compiles the libraries. libFuzzer chooses its seed.
     [Step(f"fuzz.{target}", f"sh -ec 'cmake --preset fuzz; ninja -C build/fuzz fuzz_{target}; tests/fuzz/run_all.sh build/fuzz 60 {target}'",
-          IDLE_TIME, limit_minutes=math.inf, needs=("clang++-19",)) for target in FUZZ_TARGETS],
+          IDLE_TIME, limit_minutes=math.inf, needs=("clang++-22",)) for target in FUZZ_TARGETS],
 ]
 
 

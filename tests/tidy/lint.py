@@ -85,6 +85,13 @@ def version(tool: str) -> str:
 
 
 @functools.cache
+def standard_library() -> str:
+    """Returns the flag that makes clang-tidy read the C++ library of the GCC in PATH, and not the distribution's older one."""
+    libgcc = subprocess.run(["g++", "-print-libgcc-file-name"], capture_output=True, text=True, check=True).stdout
+    return f"--gcc-install-dir={os.path.dirname(libgcc)}"
+
+
+@functools.cache
 def content_hash(path: str) -> str:
     return hashlib.sha256(Path(path).read_bytes()).hexdigest()
 
@@ -129,7 +136,7 @@ def clang_tidy_checks(build: Path, files: list[str]) -> Iterator[Check]:
         reported = sorted(inputs.intersection(files))
         unchecked.difference_update(reported)
         line_filter = json.dumps([{"name": f"/{name}"} for name in reported])
-        arguments = ["--quiet", "--config-file=.clang-tidy", "--header-filter=.*", f"--line-filter={line_filter}", "UNIT", "--", *flags]
+        arguments = ["--quiet", "--config-file=.clang-tidy", "--header-filter=.*", f"--line-filter={line_filter}", "UNIT", "--", *flags, standard_library()]
         if all(source.startswith("tests/") for source in sources):
             arguments.insert(0, "--checks=" + ",".join(f"-{name}" for name in NOT_FOR_TESTS))
         return Check("clang-tidy", arguments, [".clang-tidy", *sorted(inputs)], "".join(f'#include "{source}"\n' for source in sources))
@@ -145,7 +152,7 @@ def clang_tidy_checks(build: Path, files: list[str]) -> Iterator[Check]:
         if unchecked and (wanted := sorted(with_includes(filter(os.path.isfile, sources)) & unchecked)):
             yield check(wanted, flags)
     for name in sorted(unchecked):
-        yield check([name], ["-std=c++20", f"-I{os.getcwd()}", f"-I{build.resolve()}/generated"])
+        yield check([name], ["-std=c++23", f"-I{os.getcwd()}", f"-I{build.resolve()}/generated"])
 
 
 def is_shell_script(path: str) -> bool:

@@ -114,7 +114,7 @@ class Corosync(Product):
         sources = (source, f"{SOURCE}/tests/bench/membership/traffic.hpp")
         if os.path.exists(program) and all(os.path.getmtime(s) < os.path.getmtime(program) for s in sources):
             return not_installed
-        made = subprocess.run(["c++", "-std=c++20", "-O2", f"-I{SOURCE}", source, "-lcpg", "-o", program],
+        made = subprocess.run(["c++", "-std=c++23", "-O2", f"-I{SOURCE}", source, "-lcpg", "-o", program],
                               capture_output=True, text=True)
         return "its load program cannot be built (libcpg-dev installed?)" if made.returncode else not_installed
 

@@ -1,6 +1,6 @@
 """The page's types, checked: the bundler only removes them.
 
-usage: type_check.py FOLDER    RELEVO_NODE_MODULES names a folder where `npm install typescript@5 preact@11` was run; without it
+usage: type_check.py FOLDER    RELEVO_NODE_MODULES names a folder where `npm install typescript@7 preact@11` was run; without it
                           the test says that it was skipped.
 """
 import json
@@ -21,7 +21,7 @@ def main():
     paths = {"preact": [f"{modules}/preact/src/index.d.ts"], "preact/hooks": [f"{modules}/preact/hooks/src/index.d.ts"]}
     with tempfile.NamedTemporaryFile("w", suffix=".json") as file:
         json.dump({"extends": f"{folder}/tsconfig.json", "files": [f"{folder}/main.tsx"],
-                   "compilerOptions": {"baseUrl": "/", "paths": paths, "types": []}}, file)
+                   "compilerOptions": {"paths": paths, "types": []}}, file)
         file.flush()
         sys.exit(subprocess.run(["node", compiler, "-p", file.name], check=False).returncode)
 
