@@ -1,4 +1,4 @@
-# The hooks that `relevo vip add --via` runs. docs/guide/providers.md describes their contract.
+# The hooks that `relevo vip add --via` runs. docs/internals/addresses.md describes their contract.
 add_subdirectory(providers)
 relevo_library(agents_hooks SHELL SOURCES program.cpp DEPS relevo_agents_hooks_providers relevo_common_http relevo_common_io relevo_common_net)
 foreach(provider hetzner digitalocean)

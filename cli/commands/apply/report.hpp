@@ -47,7 +47,7 @@ Result<Effect> predict_effect(const session::Session& session, const manifest::A
 void print_differences(const Report& report, const std::string& file, bool is_check);
 /// Prints the result of predict_effect().
 void print_effect(const Effect& effect);
-/// Prints the whole report as one JSON document. docs/guide/apply.md describes its fields.
+/// Prints the whole report as one JSON document. docs/internals/manifest.md describes its fields.
 void print_json_report(const Report& report);
 
 }  // namespace relevo::cli::apply_commands

@@ -13,7 +13,7 @@ namespace relevo::cli::hostd::api {
 
 struct Preview {
   std::string digest;   ///< covers the request and its actions, so a confirmation applies only to them
-  nlohmann::json body;  ///< the response to `POST plan`; see docs/guide/http-api.md
+  nlohmann::json body;  ///< the response to `POST plan`; see docs/internals/api-clients.md
   MessageIndex index;   ///< the messages whose texts are in `body`
   bool costs_quorum = false;
 };

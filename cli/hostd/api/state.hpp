@@ -1,5 +1,5 @@
 // Builds the cluster state that the web UI displays, as one JSON object. Pure.
-// docs/guide/http-api.md describes the format.
+// docs/internals/api-clients.md describes the format.
 #pragma once
 
 #include <map>

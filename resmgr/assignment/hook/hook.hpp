@@ -1,4 +1,4 @@
-// Builds the calls of a provider's hook, and reads their results. docs/guide/providers.md has the contract.
+// Builds the calls of a provider's hook, and reads their results. docs/internals/addresses.md has the contract.
 #pragma once
 
 #include <map>
