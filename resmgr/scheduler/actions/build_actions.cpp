@@ -123,7 +123,10 @@ void InstanceActionBuilder::add_demotes_and_stops(InstanceIndex i, InstanceActio
       active.begin(), active.end(), [&](HistoryIndex r) { return ctx_.cluster.histories[r].role == Role::promoted; });
   for (const HistoryIndex r : active) {
     const ResourceHistory& history = ctx_.cluster.histories[r];
-    if (!(any_promoted && leaves(history)) && !(history.role == Role::promoted && promotion.ends)) continue;
+    // A failed demote is followed by the stop. A pending demote counts as promoted, so two nodes that repeated theirs
+    // would keep each other's role in doubt without end. Pacemaker repeats it.
+    const bool is_in_doubt = any_promoted && !(history.demote_failed && ctx_.options.holds);
+    if (!(is_in_doubt && leaves(history)) && !(history.role == Role::promoted && promotion.ends)) continue;
     const ActionId demote = add_stop_or_demote(Task::demote, i, history.node, promotion.because);
     if (demote != no_entry) actions.demotes.push_back(demote);
   }
