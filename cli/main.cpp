@@ -34,6 +34,7 @@
 #include "cli/commands/service/service.hpp"
 #include "cli/commands/service/sync.hpp"
 #include "cli/commands/update/update.hpp"
+#include "cli/commands/vip/first_node.hpp"
 #include "cli/commands/vip/vip.hpp"
 #include "cli/compat/corosync/programs.hpp"
 #include "cli/compat/corosync/quorumtool.hpp"
@@ -94,6 +95,7 @@ int run_cluster(const Args& all_args, bool is_pcs) {
   if (pcs::implements(with_word("cluster", args))) return pcs::run(with_word("cluster", args), is_pcs);
   auto table = cluster::commands(is_pcs);
   for (auto& command : hosts::cluster_commands()) table.push_back(std::move(command));
+  table.push_back(vip::create_command());
   table.push_back(update::command());
   if (const auto ended = pcs::report_guessed_command("cluster", table, args)) return *ended;
   return run_command("relevo cluster", table, args);

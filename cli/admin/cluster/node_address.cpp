@@ -27,6 +27,10 @@ bool is_private(const Address& ip) {
          is_in(ip, "fc00::", 7);
 }
 
+bool is_reachable(const net::InterfaceAddress& own) {
+  return !own.dad_failed && !net::is_link_local(own.ip) && !hostd::protocol::is_loopback_address(ip_text(own.ip));
+}
+
 bool is_for_containers(const net::Link& link) {
   constexpr std::array prefixes{"docker", "br-",     "podman", "cni",    "virbr", "lxc",   "lxd",
                                 "incus",  "flannel", "cali",   "cilium", "kube-", "vxlan."};
@@ -106,10 +110,7 @@ Result<std::string> node_address_for(const Address& address) {
       host.addresses, [&](const auto& own) { return net::in_network(address, own.ip, own.prefix); });
   if (first_in_subnet != host.addresses.end() && first_in_subnet->ip == address)
     return fail(ErrorKind::invalid, msg::vip_command::address_is_local(ip_text(address)));
-  std::erase_if(host.addresses, [&](const auto& own) {
-    return own.ip == address || own.dad_failed || net::is_link_local(own.ip) ||
-           hostd::protocol::is_loopback_address(ip_text(own.ip));
-  });
+  std::erase_if(host.addresses, [&](const auto& own) { return own.ip == address || !is_reachable(own); });
   Rank best{};
   Address selected;
   for (const auto& own : host.addresses) {
@@ -121,6 +122,16 @@ Result<std::string> node_address_for(const Address& address) {
   }
   if (!best.front()) return fail(ErrorKind::not_found, msg::cloud::no_node_address());
   return ip_text(selected);
+}
+
+Result<std::string> checked_node_address(const std::string& text) {
+  const auto wanted = parse_ip(text);
+  if (!wanted) return fail(ErrorKind::invalid, msg::vip_command::address_invalid(text));
+  const auto all = net::addresses();
+  if (!all) return pass(all.error());
+  if (std::ranges::none_of(*all, [&](const auto& own) { return own.ip == *wanted && is_reachable(own); }))
+    return fail(ErrorKind::invalid, msg::vip_command::node_address_unusable(text));
+  return ip_text(*wanted);
 }
 
 }  // namespace relevo::cli::cluster_admin

@@ -10,6 +10,7 @@
 #include "cli/admin/cluster/vip_cluster.hpp"
 #include "cli/commands/vip/check_command.hpp"
 #include "cli/commands/vip/commit.hpp"
+#include "cli/commands/vip/first_node.hpp"
 #include "cli/commands/vip/procedures.hpp"
 #include "cli/commands/vip/routing.hpp"
 #include "cli/hostd/client/client.hpp"
@@ -77,16 +78,7 @@ Words online_nodes(session::Session& session) {
   return out;
 }
 
-int invite(const Arguments& /*args*/) {
-  if (!cluster_admin::has_cluster_config())
-    return print_error({msg::vip_command::not_configured(), ErrorKind::not_found});
-  const auto line = cluster_admin::create_join_command();
-  if (!line) return hostd::client::print_errors(line.error());
-  say("To add a node for failover, run this command on it as root within 10 minutes:\n"
-      "{}",
-      *line);
-  return exit_ok;
-}
+int invite(const Arguments& /*args*/) { return print_invitation(); }
 
 bool is_incomplete(const cib::Document& document, const std::string& id) {
   const auto found = edit::find_resource(document, id);
@@ -104,8 +96,7 @@ int mark_complete(session::Session& session, const std::string& id) {
 int plan_first_address(const Address& address) {
   const auto own = cluster_admin::node_address_for(address);
   if (!own) return print_error(own.error());
-  say("Would create a one-node cluster on {} ({}) with fencing disabled, and start it now and at boot.",
-      cluster_admin::host_name(), *own);
+  print_cluster_plan(*own);
   say("Would start {} on {}.\nNothing was changed.", ip_text(address), cluster_admin::host_name());
   return exit_ok;
 }
@@ -198,7 +189,7 @@ int add(const Arguments& args) {
   if (is_first) say("Created a cluster with fencing disabled. Configure fencing before you add shared storage.");
   if (edit::node_names(session->document()).size() <= 1) {
     say("This is the only node in the cluster.");
-    if (const int failed = invite({}); failed != exit_ok) return failed;
+    if (const int failed = print_invitation(); failed != exit_ok) return failed;
   }
   return mark_complete(*session, wanted.id);
 }
@@ -229,8 +220,8 @@ void print_next_steps(const cib::Document& document) {
         print_warning(msg::service::enabled_on_new_node(unit.name));
   if (!cib::bool_option(document, "stonith-enabled")) say("To set up fencing, run 'relevo fencing setup'.");
   if (const auto addresses = edit::virtual_addresses(document); services.empty())
-    say("To run a service behind the virtual IP, run 'relevo service add UNIT --vip {}'.",
-        addresses.size() == 1 ? addresses.front() : "ADDRESS");
+    say("To run a service behind {} virtual IP, run 'relevo service add UNIT --vip {}'.",
+        addresses.empty() ? "a" : "the", addresses.size() == 1 ? addresses.front() : "ADDRESS");
 }
 
 int join_cluster(const Arguments& args) {
@@ -254,9 +245,11 @@ int join_cluster(const Arguments& args) {
   };
   if (!wait_until(has_configuration, std::chrono::seconds(30), std::chrono::milliseconds(100)))
     return print_error(Error(msg::vip_command::configuration_not_received()));
-  say("This node has joined the cluster of {}. Virtual IPs:", *name);
-  const int code = show({});
-  if (const auto session = session::Session::open({})) print_next_steps(session->document());
+  auto session = session::Session::open({});
+  const bool has_addresses = !session || !reports::vip_statuses(*session).empty();
+  say("This node has joined the cluster of {}.{}", *name, has_addresses ? " Virtual IPs:" : "");
+  const int code = has_addresses ? show({}) : exit_ok;
+  if (session) print_next_steps(session->document());
   session::warn_about_fencing("");
   return code;
 }

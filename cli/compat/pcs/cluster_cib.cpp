@@ -310,6 +310,8 @@ CommandTable cluster_service_table() {
       {"cluster link delete|remove", "NUMBER...", "", relevo_command, help_of_next_row},
       {"cluster link update", "NUMBER [NODE=ADDRESS]... [options NAME=VALUE...]", "", relevo_command,
        "Add, remove or change a network link between the nodes. You do not need to stop the cluster."},
+      {"cluster create", "[--address ADDRESS]", "--plan", relevo_command,
+       "Create a cluster on this host, and print a join command for the next node."},
       {"cluster renew", "[--all|NODE...]", "--all", relevo_command,
        "Restart the cluster daemons after an upgrade, without stopping resources."},
       {"cluster update", "OPTION...", "--plan", relevo_command,

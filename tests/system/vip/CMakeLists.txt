@@ -1,4 +1,5 @@
 add_test(NAME system.vip COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/vip.py)
+add_test(NAME system.vip.without_address COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/without_address.py)
 add_test(NAME system.vip.grow COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/grow.py)
 add_test(NAME system.vip.many COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/many.py)
 add_test(NAME system.vip.connections COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/connections.py)
