@@ -23,7 +23,8 @@ UNITS = {"power_loss": "ms", "idle_cpu": "%", "idle_packets": "1/s", "memory": "
 NAMES = [f"addresses.{case}.{figure}" for case in CASES for figure in UNITS]
 TURNS = int(os.environ.get("RELEVO_BENCH_TURNS", "5"))
 IDLE_SECONDS = 60
-PROGRAMS = ("relevo-membershipd", "relevo-resmgrd", "relevo-hostd", "relevo", "tracker", "IPaddr2", "keepalived")
+# A lab runs relevo-hostd on both sides, but keepalived does not need it.
+PROGRAMS = {"ours": ("relevo-membershipd", "relevo-resmgrd", "relevo-hostd", "relevo", "tracker", "IPaddr2"), "peer": ("keepalived",)}
 
 
 def measure_case(case: str, side: str, figures: dict[str, Series]) -> None:
@@ -55,7 +56,7 @@ def measure_case(case: str, side: str, figures: dict[str, Series]) -> None:
         if figures.keys() - {"power_loss"}:
             if side == "ours":
                 time.sleep(30)  # The hosts exchange the history of the starts once.
-            pids = host_processes(lab, "nodo1", PROGRAMS)
+            pids = host_processes(lab, "nodo1", PROGRAMS[side])
             seconds, packets = processor_seconds(pids), packets_sent()
             time.sleep(IDLE_SECONDS)
             idle = {"idle_cpu": (processor_seconds(pids) - seconds) / IDLE_SECONDS * 100,
