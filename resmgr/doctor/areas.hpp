@@ -7,6 +7,8 @@
 namespace relevo::doctor {
 
 void judge_hosts(const Hosts& hosts, Findings& out);
+/// Turns the advice to start the cluster at boot into a note, if a failed database must not rejoin by itself.
+void accept_manual_start(const scheduler::ClusterState& cluster, Findings& findings);
 void judge_network(const Hosts& hosts, Findings& out);
 /// Adds the problems of the paths to other nodes, which a node of `relevo run` cannot ask for their facts.
 void judge_run_paths(const Hosts& hosts, Findings& out);

@@ -149,6 +149,7 @@ Findings judge(const Input& input, std::string_view only) {
   judge_starts(reporting, input.now.at, problems);
   if (input.cib) {
     const auto cluster = scheduler::read_cluster_state(*input.cib, input.now.at, input.now.utc_offset);
+    accept_manual_start(cluster, problems);
     judge_trial_schedules(reporting, cluster, problems);
     judge_data(reporting, cluster, problems);
     judge_comparison(reporting, cluster, problems);

@@ -1,4 +1,6 @@
 // The checks of the area `hosts`.
+#include <algorithm>
+
 #include "common/message/codes/doctor.hpp"
 #include "resmgr/doctor/areas.hpp"
 
@@ -47,6 +49,20 @@ void judge_hosts(const Hosts& hosts, Findings& out) {
     else if (host.denials->count != 0)
       add("hosts.selinux", Grade::warn, text::denials_found(host.denials->count, host.denials->last),
           text::fix_denials());
+  }
+}
+
+void accept_manual_start(const scheduler::ClusterState& cluster, Findings& findings) {
+  // A former primary that rejoins with its old data fails to stop, and is fenced after every boot.
+  const auto database = std::ranges::find_if(cluster.resources, [](const scheduler::Resource& resource) {
+    return resource.has_roles() && (resource.type == "pgsqlms" || resource.type == "pgsql");
+  });
+  if (database == cluster.resources.end()) return;
+  for (auto& one : findings) {
+    if (!one.evidence.is(msg::doctor::not_enabled)) continue;
+    one.grade = Grade::pass;
+    one.is_note = true;
+    one.remedy = msg::doctor::keep_manual_start(std::string(database->id));
   }
 }
 

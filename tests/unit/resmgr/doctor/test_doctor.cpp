@@ -538,6 +538,19 @@ TEST_CASE("a stop releases only the lockspaces of managed resources that are act
   CHECK_FALSE(takeover::resources_own_lockspaces(cluster.state(), node, {"lvm_global"}));
 }
 
+TEST_CASE("a cluster with a replicated PostgreSQL is not advised to start at boot") {
+  Hosts hosts;
+  hosts["n1"].is_configured = true;
+  const auto promotable = [](const char* type) {
+    return R"(<clone id="c"><meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/></meta_attributes>)" +
+           primitive("db", type) + "</clone>";
+  };
+  CHECK(Cluster(2, promotable("pgsqlms")).grade("hosts.boot", hosts) == Grade::pass);
+  CHECK(Cluster(2, promotable("pgsql")).grade("hosts.boot", hosts) == Grade::pass);
+  CHECK(Cluster(2, promotable("redis")).grade("hosts.boot", hosts) == Grade::warn);
+  CHECK(Cluster(2, primitive("db", "pgsql")).grade("hosts.boot", hosts) == Grade::warn);
+}
+
 TEST_CASE("a path that carries less than the MTU of its interfaces is reported") {
   const Cluster cluster(2, "");
   Hosts hosts;
