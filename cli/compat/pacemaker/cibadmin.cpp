@@ -232,7 +232,8 @@ int delete_elements(const Arguments& arguments) { return change_elements(argumen
 
 int change_whole_cib(const Arguments& arguments, cib::Verb verb, const char* call) {
   auto session = open_session(arguments);
-  const auto done = session ? session->apply({{verb, "", ""}}, "cibadmin") : pass(session.error());
+  if (!session) return call_failed(call, session.error());
+  const auto done = session->apply({{verb, "", ""}}, "cibadmin");
   return done ? exit_ok : call_failed(call, done.error());
 }
 

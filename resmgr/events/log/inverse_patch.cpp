@@ -16,8 +16,11 @@ Result<std::vector<cib::Operation>> revert(cib::Document& document, const Entry&
   for (const auto& text : change.undo) {
     pugi::xml_document patch;
     if (!patch.load_string(text.c_str())) return fail(ErrorKind::invalid, msg::history::undo_patch_invalid());
-    auto step = patch.child("configuration") ? std::vector<cib::Operation>{{cib::Verb::replace, "configuration", text}}
-                                             : cib::patch_operations(document, patch.first_child());
+    Result<std::vector<cib::Operation>> step;
+    if (patch.child("configuration"))
+      step->push_back({cib::Verb::replace, "configuration", text});
+    else
+      step = cib::patch_operations(document, patch.first_child());
     if (!step) return pass(step.error());
     auto applied = cib::apply(document, {*step, "", "", "", {}});
     if (!applied) return pass(applied.error());
