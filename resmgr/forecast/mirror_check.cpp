@@ -4,9 +4,11 @@
 #include <algorithm>
 
 #include "common/message/codes/mirror.hpp"
+#include "resmgr/cib/resource_view.hpp"
 #include "resmgr/forecast/active_instances.hpp"
 #include "resmgr/forecast/forecast.hpp"
 #include "resmgr/model/mirror_attributes.hpp"
+#include "resmgr/model/service_attribute.hpp"
 #include "resmgr/takeover/mirrors.hpp"
 
 namespace relevo::forecast {
@@ -23,6 +25,15 @@ Status refuse_stop_of(const takeover::Mirror& mirror) {
 
 bool is_running(const cib::Document& document, LocalTime now, const takeover::Mirror& mirror) {
   return !active_instances(scheduler::read_cluster_state(document, now.at, now.utc_offset), mirror.resource).empty();
+}
+
+bool has_mount(const cib::Document& document, const std::string& service) {
+  for (const auto& group : document.section("resources").children("group"))
+    for (const auto& primitive : group.children("primitive"))
+      if (const cib::ResourceView view(primitive);
+          view.type() == model::mirror_mount_agent && view.own_meta(model::service_attribute) == service)
+        return true;
+  return false;
 }
 
 bool keeps_running(const cib::Document& document, const Conditions& conditions, const takeover::Mirror& mirror) {
@@ -54,8 +65,8 @@ Status check_mirrors_after(const cib::Document& document, const Conditions& cond
     if (!changed) return {};
     const auto all = mirrors_in(changed->document, conditions.now);
     const auto after = std::ranges::find(all, mirror.resource, &takeover::Mirror::resource);
-    // DRBD's agent cannot demote an instance that has lost the settings of its clone.
-    if (after == all.end() && is_running(document, conditions.now, mirror))
+    // The units would be left without their data. A clone that has already lost its service can be deleted.
+    if (after == all.end() && is_running(document, conditions.now, mirror) && has_mount(document, mirror.service))
       return fail(msg::mirror::deleted_while_running(mirror.service));
     if (after == all.end() || mirror.is_redundant()) continue;
     if (!mirror.constraint.empty() && after->constraint.empty())

@@ -233,6 +233,19 @@ def split_brain(run: Run) -> None:
     run.move_to(standby)
 
 
+def older_copy_is_kept(run: Run) -> None:
+    """The standby has no changes of its own, so DRBD would overwrite it. The client commits nothing meanwhile."""
+    standby, marker = run.passive, f"{run.service.database.directory}/unwanted"
+    command = f"relevo service recover {run.name} --keep {standby.name}"
+    with run.service.writer.paused():
+        standby.sh(f"drbdadm disconnect {run.name}")
+        run.active.sh(f"touch {marker}; sync")
+        wait_until("the status names the command", lambda: "service recover" in standby.run("relevo status").stdout, LIMIT, 3)
+        standby.sh(f"{command} --yes", LIMIT)
+    run.settle()
+    expect(run.active.run(f"test -e {marker}").returncode != 0, "the change on the other node is discarded")
+
+
 def cluster_update(run: Run) -> None:
     start_update(run.active, "touch /run/reboot-required")
     expect("is complete" in wait_for_end(run.active), "the update reboots both nodes")
@@ -292,7 +305,8 @@ Fault = Callable[[Run], None]
 FIRST_FAULTS: list[Fault] = [move, active_loses_power, passive_loses_power]
 FAULTS: dict[str, list[Fault]] = {
     "postgresql": [*FIRST_FAULTS, hang, split, both_lost_stale_returns_first, both_lost_current_returns_first, stop_and_start,
-                   cluster_update, update_loses_module, replaced_node, forced_recovery, split_brain, failed_disk],
+                   cluster_update, update_loses_module, replaced_node, forced_recovery, split_brain, older_copy_is_kept,
+                   failed_disk],
     "mariadb": [*FIRST_FAULTS, reinstallation],
 }
 SLOW_FAULTS: list[Fault] = [late_fence_of_passive, late_fence_of_active]

@@ -82,9 +82,9 @@ class NodeActions {
       case Action::configure:
         record_.settings.addresses = order_.settings.addresses;
         return in_order({[this] { return store(); }, tool({"drbdadm", "adjust", name_})});
+      case Action::disconnect:
+        return disconnect();
       case Action::discard:
-        // This fails if DRBD has already given up the connection.
-        (void)run_command({"drbdadm", "disconnect", name_});
         return run_command({"drbdadm", "connect", "--discard-my-data", name_});
       case Action::connect:
         return connect();
@@ -221,6 +221,12 @@ class NodeActions {
     return (is_alone ? run_command({"drbdadm", "connect", name_}) : Status()).and_then([this] {
       return await_connection();
     });
+  }
+
+  /// The command also fails if DRBD has already given up the connection.
+  [[nodiscard]] Status disconnect() const {
+    const auto done = run_command({"drbdadm", "disconnect", name_});
+    return drbd_state(name_).value_or(takeover::DrbdState()).is_alone() ? Status() : done;
   }
 
   /// The cluster promotes the copy as soon as its agent finds it current.

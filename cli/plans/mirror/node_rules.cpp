@@ -35,7 +35,8 @@ Status refuse_signatures(const Order& order, const Device& device) {
   std::vector<std::string> types;
   for (const auto& one : device.signatures)
     if (std::ranges::count(types, one.type) == 0) types.push_back(one.type);
-  return fail(text::device_has_data(order.device, join(types, ", ")));
+  const auto cause = text::device_has_data(order.device, join(types, ", "));
+  return fail(std::ranges::contains(types, "drbd") ? text::device_has_mirror(cause) : cause);
 }
 
 Status check_not_in_use(const Order& order, const Survey& node) {
@@ -95,7 +96,8 @@ Status check_order(const Order& order, const Survey& node) {
   if (order.action == Action::activate) return node.runs_units ? fail(text::units_not_stopped()) : Status();
   const auto state = node.state();
   if (!state || (!node.is_in_use() && order.action != Action::connect)) return fail(text::not_running(order.name));
-  if (order.action == Action::discard && state->is_primary()) return fail(text::discard_on_primary());
+  const bool discards = order.action == Action::disconnect || order.action == Action::discard;
+  if (discards && state->is_primary()) return fail(text::discard_on_primary());
   if (order.action == Action::force && !state->has_usable_disk()) return fail(text::copy_unusable());
   return {};
 }

@@ -251,8 +251,11 @@ Result<Plan> plan_recovery(const Intent& intent, const Surveys& nodes, const tak
       return pass(allowed.error());
     // Without a split-brain, DRBD knows which copy is newer as soon as the nodes connect.
     if (!state->is_alone() && !other->is_alone()) return fail(ErrorKind::invalid, setup::connect_first());
+    // DRBD discards data only in a split-brain. If the kept copy is merely older, DRBD would overwrite it instead.
+    // Forcing it gives it a generation of its own. The disconnection first proves that the peer is not a primary.
     return Plan{
-        .tasks = {task_of(*peer, Action::discard, intent, settings), task_of(kept, Action::connect, intent, settings)},
+        .tasks = {task_of(*peer, Action::disconnect, intent, settings), task_of(kept, Action::force, intent, settings),
+                  task_of(*peer, Action::discard, intent, settings), task_of(kept, Action::connect, intent, settings)},
         .hazard = setup::confirm_discard(*peer, kept, intent.service)};
   }
   if (mirror.sole_current_node() == kept) return fail(ErrorKind::invalid, setup::recovery_not_needed(mirror.summary()));

@@ -16,8 +16,8 @@ namespace relevo::cli::mirror {
 namespace {
 
 // The order is that of the enumeration.
-constexpr std::array action_names{"survey",  "guard",   "initialize", "copy",    "commit",  "activate",
-                                  "abandon", "replace", "configure",  "discard", "connect", "force"};
+constexpr std::array action_names{"survey",  "guard",     "initialize", "copy",    "commit",  "activate", "abandon",
+                                  "replace", "configure", "disconnect", "discard", "connect", "force"};
 
 /// Returns whether the text has only ASCII letters, digits and the characters in `others`, and is no option.
 bool is_plain(std::string_view text, std::string_view others) {

@@ -101,6 +101,7 @@ enum class Action : std::uint8_t {
   abandon,     ///< stop DRBD, delete its resource file, and let the units start on the directory again
   replace,     ///< make an empty device, or one with this mirror, the disk of a mirror that is in use
   configure,   ///< store new addresses, and apply them
+  disconnect,  ///< stop connecting to the peer, before a discard
   discard,     ///< connect, and give up the local changes of a split-brain
   connect,     ///< connect, and wait for the peer
   force,       ///< declare the local copy current

@@ -31,6 +31,13 @@ pugi::xml_node find_address(const cib::Document& document, const std::string& ad
   return {};
 }
 
+/// Returns whether one directory is below the other.
+bool are_nested(std::string one, std::string other) {
+  for (auto* path : {&one, &other})
+    if (!path->ends_with('/')) *path += '/';
+  return one != other && (one.starts_with(other) || other.starts_with(one));
+}
+
 /// Rejects a second resource for the same unit, device or mount point, and a second service of the same name.
 void check_conflicts(const cib::Document& document, const Service& current, const Definition& wanted,
                      const UnitSets& sets, edit::EditResult& result) {
@@ -46,6 +53,9 @@ void check_conflicts(const cib::Document& document, const Service& current, cons
     const auto agent = edit::agent_of(primitive);
     const auto id = edit::vip::id_of(primitive), owner = owner_of(primitive);
     if (is_listed(current.primitives, id)) continue;
+    if (owner == wanted.name && id != current.mirror_id &&
+        !cib::ResourceView(primitive).own_meta(model::mirror_attribute).empty())
+      result.add_error(msg::mirror_setup::clone_remains(id, owner), "name");
     // An agent such as ocf:heartbeat:nginx starts the same program as the unit of its name.
     const bool is_daemon = model::agent_class(agent.standard).is_system_service || agent.provider == "heartbeat";
     for (const auto& unit :
@@ -60,6 +70,11 @@ void check_conflicts(const cib::Document& document, const Service& current, cons
       if (const auto used = scheduler::possible_parameters(primitive, name);
           is_listed(used, path) || is_listed(used, path + "/"))
         result.add_error(msg::service::storage_in_use(id, path), name);
+    // Each mirror moves by itself. The outer mount would hide the inner one, or could not be unmounted.
+    if (wanted.mirror || agent.type == model::mirror_mount_agent)
+      for (const auto& used : scheduler::possible_parameters(primitive, "directory"))
+        if (are_nested(used, wanted.file_system->directory))
+          result.add_error(msg::mirror_setup::directories_nested(wanted.file_system->directory, id, used), "directory");
   }
 }
 

@@ -8,6 +8,7 @@
 #include "common/base/text.hpp"
 #include "common/message/codes/change.hpp"
 #include "common/message/codes/history.hpp"
+#include "common/message/codes/mirror.hpp"
 #include "common/message/codes/service_update.hpp"
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/client_name.hpp"
@@ -155,16 +156,16 @@ class ChangeStack {
   std::size_t size_at_gap_ = 0;
 };
 
-/// Returns the name of a remaining service that loses its file system, or an empty string. The cluster would unmount
-/// a deleted file system while the units still write to it.
-std::string service_losing_file_system(const cib::Document& before, const cib::Document& after) {
+/// Returns the name of a remaining service that loses its file system of the agent `type`, or an empty string. The
+/// cluster would unmount a deleted file system while the units still write to it.
+std::string service_losing_file_system(const cib::Document& before, const cib::Document& after, const char* type) {
   const auto services_with = [](const cib::Document& document, const std::string& path) {
     std::set<std::string> names;
     for (const auto& found : document.section("resources").select_nodes(path.c_str()))
       names.insert(cib::ResourceView(found.node()).own_meta(model::service_attribute));
     return names;
   };
-  const auto file_systems = fmt::format(".//primitive[@type='Filesystem' or @type='{}']", model::mirror_mount_agent);
+  const auto file_systems = fmt::format(".//primitive[@type='{}']", type);
   for (const auto& name : services_with(before, file_systems))
     if (!name.empty() && !services_with(after, file_systems).contains(name) &&
         services_with(after, ".//primitive[@class='systemd']").contains(name))
@@ -248,7 +249,10 @@ Result<Undo> plan_undo(const cib::Document& document, const std::vector<Entry>& 
   undo.operations.insert(undo.operations.end(), operations->begin(), operations->end());
   const auto applied = cib::apply(document, {undo.operations, "", "", "", {}});
   if (!applied) return pass(applied.error());
-  if (const auto name = service_losing_file_system(document, applied->document); !name.empty())
+  if (const auto name = service_losing_file_system(document, applied->document, model::mirror_mount_agent);
+      !name.empty())
+    return fail(ErrorKind::invalid, msg::mirror::undo_refused(name));
+  if (const auto name = service_losing_file_system(document, applied->document, "Filesystem"); !name.empty())
     return fail(ErrorKind::invalid, msg::service_update::undo_unmounts(name));
   undo.deletes = deleted_objects(document, applied->document);
   undo.changes_nothing = configuration_digest(applied->document) == current;

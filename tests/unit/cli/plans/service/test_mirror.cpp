@@ -15,6 +15,7 @@
 #include "resmgr/cib/attributes/transient.hpp"
 #include "resmgr/edit/lookup.hpp"
 #include "resmgr/edit/nodes.hpp"
+#include "resmgr/edit/removal.hpp"
 #include "resmgr/forecast/forecast.hpp"
 #include "resmgr/forecast/mirror_check.hpp"
 #include "resmgr/forecast/readiness.hpp"
@@ -432,6 +433,50 @@ TEST_CASE("Only an empty device replaces a disk, and only while the other copy i
     current.drbd = "app:Secondary:Consistent:Connecting:DUnknown:0";
     CHECK(plan().error().reason.is(setup::peer_not_current));
   }
+}
+
+TEST_CASE("A copy that is kept gets a generation of its own before the other one is discarded") {
+  MirrorWorld world;
+  world.convert();
+  mirror::Surveys nodes{{"n1", world.nodes.at("n1").survey}, {"n2", world.nodes.at("n2").survey}};
+  nodes["n1"].drbd = "app:Primary:UpToDate:Connecting:Outdated:0";
+  nodes["n2"].drbd = "app:Secondary:Outdated:StandAlone:DUnknown:0";
+  const auto tasks =
+      mirror::plan_recovery({.order = {.name = "app"}}, nodes, world.status().mirror.value(), "n2").value().tasks;
+  std::vector<std::pair<std::string, mirror::Action>> orders;
+  for (const auto& [node, order] : tasks) orders.emplace_back(node, order.action);
+  using enum mirror::Action;
+  CHECK(orders == decltype(orders){{"n1", disconnect}, {"n2", force}, {"n1", discard}, {"n2", connect}});
+  // Nothing is forced while the other node still writes.
+  CHECK(mirror::check_order(tasks.front().order, nodes["n1"]).error().reason.is(setup::discard_on_primary));
+}
+
+TEST_CASE("No directory of another service may be above or below a mirror") {
+  MirrorWorld world;
+  world.convert();
+  const auto [directory, is_nested] =
+      GENERATE(table<std::string, bool>({{"/srv/app/inner", true}, {"/srv", true}, {"/srv/application", false}}));
+  Request other{.unit = "other", .vip = "192.0.2.21", .directory = directory};
+  (GENERATE(true, false) ? other.mirror : other.device) = "/dev/vdc";
+  if (other.mirror.empty()) other.fstype = "ext4";
+  const auto errors = add_service(world.document, other, metadata_with_ip).errors;
+  CHECK(!join_messages(errors, "\n").find(setup::directories_nested).empty() == is_nested);
+}
+
+TEST_CASE("A service whose group was deleted by hand returns after its clone is deleted too") {
+  MirrorWorld world;
+  world.convert();
+  const auto service = world.status().service;
+  const auto deletion = [&](const std::string& id) {
+    return edit::remove({world.document, false, true}, {id}).operations;
+  };
+  CHECK(!forecast::check_mirrors_after(world.document, mirror_conditions(), deletion(service.mirror_clone_id)));
+  world.change(deletion(service.group_id));
+  CHECK(is_refused(world.run(world.request), setup::clone_remains));
+  CHECK(forecast::check_mirrors_after(world.document, mirror_conditions(), deletion(service.mirror_clone_id)));
+  world.change(deletion(service.mirror_clone_id));
+  world.succeed(world.request);
+  CHECK((world.status().state == "running" && world.formats == 1));
 }
 
 TEST_CASE("The state of DRBD is read from its events") {
