@@ -41,9 +41,12 @@ DEPS_TARGETS := deps deps-build deps-tests deps-deb deps-dist deps-optional deps
 DEPENDENCIES := packaging/dependencies.sh
 
 # Each takes a preset and its build directory.
-run_cmake = { packaging/toolchain.sh check && cmake --log-level=WARNING --preset $(1) -B $(2) -D RELEVO_TESTS=$(3); }
-configure = [ -f $(2)/build.ninja ] || $(call run_cmake,$(1),$(2),OFF)
-configure_with_tests = { [ -f $(2)/build.ninja ] && grep -q '^RELEVO_TESTS:BOOL=ON' $(2)/CMakeCache.txt; } || $(call run_cmake,$(1),$(2),ON)
+# A directory from CMake 3, or from a failed attempt, would keep its old compiler, so it is configured from scratch.
+is_configured = { [ -f $(2)/build.ninja ] && ! grep -q '^CMAKE_CACHE_MAJOR_VERSION:INTERNAL=3' $(2)/CMakeCache.txt; }
+run_cmake = { packaging/toolchain.sh check && \
+  cmake $$($(is_configured) || echo --fresh) --log-level=WARNING --preset $(1) -B $(2) -D RELEVO_TESTS=$(3); }
+configure = $(is_configured) || $(call run_cmake,$(1),$(2),OFF)
+configure_with_tests = { $(is_configured) && grep -q '^RELEVO_TESTS:BOOL=ON' $(2)/CMakeCache.txt; } || $(call run_cmake,$(1),$(2),ON)
 CONFIGURE = $(call configure,release,$(BUILD))
 CONFIGURE_WITH_TESTS = $(call configure_with_tests,release,$(BUILD))
 RUN_TESTS = python3 -B tests/support/run_tests.py --jobs $(JOBS) $(if $(LABS),--labs $(LABS)) \

@@ -86,8 +86,11 @@ bool is_safe(const cib::Document& document, const std::string& name, const std::
   how.holds.reset();
   const auto plan =
       scheduler::plan(document, WallTime{document.root().attribute("execution-date").as_llong(default_time)}, how);
-  const auto violations =
-      plan ? plan_check::check(document, *plan) : std::vector<plan_check::Violation>{{"no plan", plan.error().message}};
+  std::vector<plan_check::Violation> violations;
+  if (plan)
+    violations = plan_check::check(document, *plan);
+  else
+    violations.push_back({"no plan", plan.error().message});
   for (const auto& violation : violations) fmt::print("{} [{}] {}: {}\n", name, change, violation.rule, violation.text);
   if (!options.save.empty() && (options.save_all || !violations.empty()))
     std::ofstream(options.save / (name + ".xml")) << document.text();

@@ -73,7 +73,9 @@ class Packages(InTemporaryDirectory):
             self.assertEqual([name for name in self.names(os_release) if "boost" in name], [boost], os_release)
 
     def test_the_package_recipes_name_every_build_dependency(self) -> None:
-        for os_release, recipe, unused in (("ID=debian\n", "debian/control", set()), ("ID=fedora\n", "rpm/relevo.spec", {"mold", "pkgconf-pkg-config"})):
+        implied = {"binutils", "libc6-dev"}  # by build-essential
+        for os_release, recipe, unused in (("ID=debian\n", "debian/control", implied),
+                                           ("ID=fedora\n", "rpm/relevo.spec", {"binutils", "glibc-devel", "mold", "pkgconf-pkg-config"})):
             words = set(re.split(r"[\s,]+", (SOURCE / "packaging" / recipe).read_text(encoding="utf-8")))
             self.assertEqual(set(self.names(os_release)) - words, unused, recipe)
 

@@ -4,6 +4,7 @@ list(FILTER options EXCLUDE REGEX "old-style-cast|virtual|dangling-reference|sub
 set_directory_properties(PROPERTIES COMPILE_OPTIONS "${options}")
 foreach(program client guarantees return_codes)
   add_executable(corosync_${program} ${program}.c)
+  set_property(TARGET corosync_${program} PROPERTY LINK_LIBRARIES)  # A C program needs no C++ runtime.
   target_link_libraries(corosync_${program} PRIVATE cpg quorum cmap cfg corosync_common pthread)
   set_target_properties(corosync_${program} PROPERTIES C_STANDARD 23 C_EXTENSIONS ON UNITY_BUILD OFF
     RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
