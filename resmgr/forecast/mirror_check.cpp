@@ -28,12 +28,10 @@ bool is_running(const cib::Document& document, LocalTime now, const takeover::Mi
 }
 
 bool has_mount(const cib::Document& document, const std::string& service) {
-  for (const auto& group : document.section("resources").children("group"))
-    for (const auto& primitive : group.children("primitive"))
-      if (const cib::ResourceView view(primitive);
-          view.type() == model::mirror_mount_agent && view.own_meta(model::service_attribute) == service)
-        return true;
-  return false;
+  return std::ranges::any_of(document.section("resources").select_nodes(".//primitive"), [&](const auto& found) {
+    const cib::ResourceView view(found.node());
+    return view.type() == model::mirror_mount_agent && view.own_meta(model::service_attribute) == service;
+  });
 }
 
 bool keeps_running(const cib::Document& document, const Conditions& conditions, const takeover::Mirror& mirror) {

@@ -233,17 +233,26 @@ def split_brain(run: Run) -> None:
     run.move_to(standby)
 
 
-def older_copy_is_kept(run: Run) -> None:
+def keep_older_copy(run: Run, is_outdated: bool) -> None:
     """The standby has no changes of its own, so DRBD would overwrite it. The client commits nothing meanwhile."""
     standby, marker = run.passive, f"{run.service.database.directory}/unwanted"
-    command = f"relevo service recover {run.name} --keep {standby.name}"
     with run.service.writer.paused():
-        standby.sh(f"drbdadm disconnect {run.name}")
-        run.active.sh(f"touch {marker}; sync")
+        if is_outdated:
+            standby.sh(f"drbdadm disconnect {run.name}")
+        else:
+            # The standby still calls its disk current, and the ban keeps the cluster from promoting it.
+            standby.sh(f"relevo resource ban {run.name}-mirror-clone {standby.name} --promoted; drbdadm disconnect --force {run.name}")
+        run.active.sh(f"touch {marker}; sync", LIMIT)
         wait_until("the status names the command", lambda: "service recover" in standby.run("relevo status").stdout, LIMIT, 3)
-        standby.sh(f"{command} --yes", LIMIT)
+        expect(("Outdated/" if is_outdated else "UpToDate/") in standby.sh("cat /proc/drbd"), "the standby's disk is in the intended state")
+        standby.sh(f"relevo service recover {run.name} --keep {standby.name} --yes; relevo resource clear {run.name}-mirror-clone", LIMIT)
     run.settle()
     expect(run.active.run(f"test -e {marker}").returncode != 0, "the change on the other node is discarded")
+
+
+def older_copy_is_kept(run: Run) -> None:
+    keep_older_copy(run, is_outdated=True)
+    keep_older_copy(run, is_outdated=False)
 
 
 def cluster_update(run: Run) -> None:

@@ -229,9 +229,9 @@ class NodeActions {
     return drbd_state(name_).value_or(takeover::DrbdState()).is_alone() ? Status() : done;
   }
 
-  /// The cluster promotes the copy as soon as its agent finds it current.
+  /// Each promotion without a peer begins a generation. The cluster promotes the copy again when it finds it current.
   [[nodiscard]] Status force() const {
-    if (before_.state().value_or(takeover::DrbdState()).has_current_disk()) return {};
+    if (before_.state().value_or(takeover::DrbdState()).is_primary()) return {};
     return in_order({tool({"drbdadm", "primary", "--force", name_}), [this] { return demote(); }});
   }
 

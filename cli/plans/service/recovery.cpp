@@ -70,6 +70,10 @@ class Recovery final : public procedure::StepMachine {
       if (!one.online || one.unclean) return fail(msg::mirror_setup::peer_may_return(one.name));
       online_.emplace_back(one.name);
     }
+    // The other copy would keep serving clients, and the cluster would discard their writes when it takes over again.
+    if (const auto index = scheduler::find_resource(cluster, mirror_.resource))
+      for (const auto instance : cluster.resources[*index].instances)
+        if (!scheduler::is_managed(cluster, instance)) return fail(msg::mirror_setup::not_managed(name_));
     const auto perform = [this](std::function<Status()> action) { steps_.add(procedure::action(std::move(action))); };
     perform([this] { return decide(); });
     steps_.add(procedure::derived_step([this](const auto& now) { return promote_only_on(now, service_, kept_); }));

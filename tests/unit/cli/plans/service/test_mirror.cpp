@@ -6,6 +6,7 @@
 #include "cli/plans/mirror/node_rules.hpp"
 #include "cli/plans/service/creation.hpp"
 #include "cli/plans/service/mirror_change.hpp"
+#include "cli/plans/service/recovery.hpp"
 #include "cli/plans/service/removal.hpp"
 #include "cli/plans/service/status.hpp"
 #include "common/message/codes/mirror.hpp"
@@ -449,6 +450,13 @@ TEST_CASE("A copy that is kept gets a generation of its own before the other one
   CHECK(orders == decltype(orders){{"n1", disconnect}, {"n2", force}, {"n1", discard}, {"n2", connect}});
   // Nothing is forced while the other node still writes.
   CHECK(mirror::check_order(tasks.front().order, nodes["n1"]).error().reason.is(setup::discard_on_primary));
+}
+
+TEST_CASE("A recovery is refused while a node is in maintenance mode") {
+  MirrorWorld world;
+  world.convert();
+  world.change(edit::set_node_flag({world.document}, {"n1"}, "maintenance", true).operations);
+  CHECK(is_refused(recovery("app", "n2", {})->next(world.document, mirror_conditions(), {}), setup::not_managed));
 }
 
 TEST_CASE("No directory of another service may be above or below a mirror") {
