@@ -5,6 +5,7 @@
 #include <string>
 
 #include "resmgr/model/address_agent.hpp"
+#include "resmgr/model/mirror_attributes.hpp"
 
 namespace relevo::model {
 namespace {
@@ -125,6 +126,9 @@ const AttributeRow* find_attribute_row(AttributeKind kind, std::string_view name
       {tracker_parameter, "script-*", root},
       {tracker_parameter, "secure", root},
       {tracker_parameter, "user-*", root},
+
+      {mount_parameter, "directory", root},  // Root mounts the mirror there.
+      {mount_parameter, "resource", root},   // A stop kills the processes that use this mirror.
   };
   const auto* found =
       std::ranges::find_if(rows, [&](const AttributeRow& row) { return row.kind == kind && row.matches(name); });
@@ -134,8 +138,8 @@ const AttributeRow* find_attribute_row(AttributeKind kind, std::string_view name
 bool is_reserved_attribute(AttributeKind kind, std::string_view name) {
   using enum AttributeKind;
   return name.starts_with("relevo-") || name.starts_with("relevo_") || kind == check_parameter ||
-         kind == tracker_parameter || (kind == address_parameter && name.starts_with("via")) ||
-         (kind == node && name.starts_with('#'));
+         kind == tracker_parameter || kind == mount_parameter ||
+         (kind == address_parameter && name.starts_with("via")) || (kind == node && name.starts_with('#'));
 }
 
 }  // namespace
@@ -143,6 +147,7 @@ bool is_reserved_attribute(AttributeKind kind, std::string_view name) {
 AttributeKind parameter_kind(std::string_view standard, std::string_view provider, std::string_view type) {
   if (provider == "relevo" && type == "healthcheck") return AttributeKind::check_parameter;
   if (provider == "relevo" && type == "tracker") return AttributeKind::tracker_parameter;
+  if (provider == "relevo" && type == mirror_mount_agent) return AttributeKind::mount_parameter;
   return is_address_agent(standard, provider, type) ? AttributeKind::address_parameter : AttributeKind::other_parameter;
 }
 

@@ -14,6 +14,7 @@ enum class AttributeKind : std::uint8_t {
   address_parameter,  ///< a parameter of IPaddr2
   check_parameter,    ///< a parameter of ocf:relevo:healthcheck
   tracker_parameter,  ///< a parameter of ocf:relevo:tracker
+  mount_parameter,    ///< a parameter of ocf:relevo:mirror-mount
   other_parameter,    ///< a parameter of any other agent
 };
 

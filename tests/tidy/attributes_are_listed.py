@@ -34,7 +34,8 @@ STANDARD_ADDRESS_PARAMETERS = """ip nic cidr_netmask netmask broadcast proto ifl
     network_namespace check_link_status""".split()
 # For each kind of parameter: the agent, and the other directory of its sources.
 AGENTS = {"address_parameter": ("heartbeat/IPaddr2", "agents/address"), "check_parameter": ("relevo/healthcheck", "common/health"),
-          "tracker_parameter": ("relevo/tracker", "agents/tracker")}
+          "tracker_parameter": ("relevo/tracker", "agents/tracker"),
+          "mount_parameter": ("relevo/mirror-mount", "agents/ocf/resource.d/relevo/mirror-mount")}
 LITERAL = re.compile(r'"(?:CRM_meta_)?(relevo[-_][a-z][a-z0-9_-]*|#[a-z][a-z_-]+)(?:\{\})?"')
 PARAMETER_READ = re.compile(r'(?:call\.(?:parameter|parameter_or|boolean|number)|parameters\.(?:find|contains|at))\("([a-z_-]+)"'
                             r'|\bname\.starts_with\("([a-z]+-)"')
