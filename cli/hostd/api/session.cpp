@@ -59,8 +59,8 @@ std::string digest_of(std::string_view page_key) {
 std::string encrypt_session(const Session& session, const SessionKey& key, const SessionNonce& nonce) {
   const auto text = to_text(session);
   const auto plain = as_bytes(text);
-  Bytes encrypted(nonce.begin(), nonce.end());
-  encrypted.resize(nonce.size() + plain.size() + crypto_aead_xchacha20poly1305_ietf_ABYTES);
+  Bytes encrypted(nonce.size() + plain.size() + crypto_aead_xchacha20poly1305_ietf_ABYTES);
+  std::ranges::copy(nonce, encrypted.begin());
   crypto_aead_xchacha20poly1305_ietf_encrypt(encrypted.data() + nonce.size(), nullptr, plain.data(), plain.size(),
                                              nullptr, 0, nullptr, nonce.data(), key.data());
   std::string out(sodium_base64_encoded_len(encrypted.size(), cookie_alphabet), '\0');
