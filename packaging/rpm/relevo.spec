@@ -27,7 +27,7 @@ BuildRequires:  json-devel >= 3.11, libsodium-devel, ncurses-devel, ninja-build,
 BuildRequires:  audit-libs-devel, corosynclib-devel, libcurl-devel, libyaml-devel, pugixml-devel, python3, systemd-devel
 Requires:       systemd
 Requires(post): systemd, coreutils, sed
-Recommends:     relevo-hostd, logrotate, nftables, (iproute or iproute2), libcurl.so.4()(64bit), ca-certificates
+Recommends:     relevo-hostd, bzip2, logrotate, nftables, (iproute or iproute2), libcurl.so.4()(64bit), ca-certificates
 Suggests:       resource-agents, fence-agents
 
 %description
