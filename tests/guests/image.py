@@ -41,7 +41,7 @@ STORAGE_SERVERS = Contents("guests/storage", "drbd dm_mod nfsd nfs autofs4",
                            # Init scripts and generators make each reload of systemd take many seconds.
                            """rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*
                            systemctl disable logd lvm2-monitor nfs-blkmap fstrim.timer tgt""")
-MIRRORED_DATABASES = Contents("guests/mirror", "drbd i6300esb autofs4", "udev e2fsprogs drbd-utils postgresql mariadb-server",
+MIRRORED_DATABASES = Contents("guests/mirror", "drbd i6300esb autofs4", "udev e2fsprogs drbd-utils postgresql mariadb-server bzip2 libcurl4",
                               """rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*
                               systemctl disable fstrim.timer postgresql mariadb
                               # The tests use these tools. DRBD's handlers do not search this directory.
@@ -90,8 +90,11 @@ class Image:
         self.cache.mkdir(parents=True, exist_ok=True)
         with (self.cache / "lock").open("w", encoding="utf-8") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
-            if not self.initramfs.exists():
+            stamp = self.cache / "contents"
+            if not self.initramfs.exists() or not stamp.exists() or stamp.read_text(encoding="utf-8") != repr(contents):
+                self.disk.unlink(missing_ok=True)
                 self.build_base()
+                stamp.write_text(repr(contents), encoding="utf-8")
             inputs = [*self.package_files(), *(HERE / "files").iterdir()]
             if not self.disk.exists() or self.disk.stat().st_mtime < max(path.stat().st_mtime for path in inputs):
                 self.build_disk()

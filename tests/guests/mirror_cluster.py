@@ -42,9 +42,9 @@ MARIADB = Database("mariadb", "192.0.2.101", SECOND_DISK, "/var/lib/mysql",
                      CREATE TABLE earlier AS SELECT * FROM seq_1_to_{ROWS_BEFORE}; CREATE USER client; GRANT ALL ON shop.* TO client" """)
 
 
-def more_disks(home: Path) -> list[str]:
-    """The high PCI addresses keep the names of the other disks."""
-    options = []
+def more_hardware(home: Path) -> list[str]:
+    """Returns a watchdog and three disks. The high PCI addresses keep the names of the other disks."""
+    options = ["-device", "i6300esb,addr=f"]
     for address, (name, size) in enumerate((("second", DISK_SIZE), ("spare", DISK_SIZE), ("small", 40 << 20)), 16):
         with (home / name).open("ab") as file:
             file.truncate(size)
@@ -56,7 +56,7 @@ def more_disks(home: Path) -> list[str]:
 @contextlib.contextmanager
 def database_servers() -> Iterator[Cluster]:
     """Yields a cluster with fencing and without services. No database runs yet."""
-    with two_guests(Image(Path(BIN).resolve().parent, MIRRORED_DATABASES), DISK_SIZE, more_disks) as cluster:
+    with two_guests(Image(Path(BIN).resolve().parent, MIRRORED_DATABASES), DISK_SIZE, more_hardware) as cluster:
         for guest in cluster.guests:
             guest.write_file("/etc/drbd.d/global_common.conf", DRBD_DEFAULTS)
             guest.write_file("/etc/mysql/mariadb.conf.d/99-test.cnf",

@@ -142,6 +142,7 @@ STEPS_WITH_INPUTS = [
     # With this token timeout, DRBD notices a lost peer before the cluster does. guest.storage covers the other services and faults.
     guest("storage_long_token", "storage.py --token 30000 --stacks drbd --only active_loses_power passive_loses_power cluster_link_cut", 2, *STORAGE),
     *(guest(f"mirror_{database}", f"mirror.py {database}", 2, *MIRROR) for database in ("postgresql", "mariadb")),
+    guest("mirror_witness", "mirror_witness.py", 2, *MIRROR),
     *(guest(f"mirror_conversion_{node}", f"mirror_conversion.py {node}", 2, *MIRROR) for node in ("node1", "node2")),
     *(guest(f"gfs2_{group}", f"cluster_file_systems.py --only {group}", 2, *GFS2) for group in ("faults", "operations", "variants")),
     # The two runs of an isolation differ: only the first has a slow stop. The outage covers six repair cycles of the holder.
