@@ -38,7 +38,6 @@ PATH=$(tr : '\\n' <<<"$PATH" | grep -v '/compat$' | paste -sd :)
 DESERVED_WARNINGS = {
     "fencing.md": ("configuration.verify",),  # the lab's watchdog is a virtual one
     "resources.md": ("configuration.verify", "fencing.device"),  # the cluster has no fencing
-    "tutorial-postgresql.md": ("hosts.boot",),  # a former primary must be rebuilt before it rejoins
 }
 
 
