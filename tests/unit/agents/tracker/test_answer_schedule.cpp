@@ -7,7 +7,7 @@ namespace relevo::agents::tracker {
 
 TEST_CASE("a short failure and a short recovery are each published for long enough to be logged") {
   const model::CheckAnswers passing, failing{{"http", "status 503"}};
-  const auto usual = GENERATE_COPY(passing, failing);
+  const auto usual = GENERATE(true, false) ? passing : failing;
   const auto& brief = usual.empty() ? failing : passing;
   AnswerSchedule schedule;
   schedule.observe(usual, Instant());
