@@ -104,8 +104,8 @@ TEST_CASE("client limits: 1000 pipelined requests are all answered without recur
   // Stack addresses of the handler. They would spread if each request were handled recursively within the previous one.
   std::set<std::uintptr_t> places;
   host.browse = [&](const io::HttpRequest&, const io::HttpExchange& exchange) {
-    const char here = 0;
-    places.insert(reinterpret_cast<std::uintptr_t>(&here));
+    // AddressSanitizer keeps local variables outside the stack.
+    places.insert(reinterpret_cast<std::uintptr_t>(__builtin_frame_address(0)));
     exchange.answer({});
   };
   host.start();
