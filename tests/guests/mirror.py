@@ -12,13 +12,14 @@ from cluster_update import start_update, wait_for_end
 from guest import Guest
 from image import need_guest_tools
 from labkit import expect, main, wait_until
-from mirror_cluster import (MARIADB, POSTGRESQL, SMALL_DISK, SPARE_DISK, Mirrored, boot_and_join, database_servers, expect_refusal,
-                            lose_power)
+from mirror_cluster import (DISK_SIZE, MARIADB, POSTGRESQL, SECOND_DISK, SMALL_DISK, SPARE_DISK, Mirrored, boot_and_join, database_servers,
+                            expect_refusal, lose_power)
 from skips import need_program
 from storage_cluster import CLUSTER_LINK, LIMIT, REPLICATION_LINK, Cluster, Status, wait_for_node, wait_until_idle
 from tutorial import Administrator
 
 ONLY_COPY = "only current copy"
+GROWTH = 32 << 20
 REINSTALL = "DEBIAN_FRONTEND=noninteractive dpkg --install /srv/mariadb-server_*.deb"
 
 
@@ -292,6 +293,26 @@ def stop_and_start(run: Run) -> None:
     guest.sh(f"relevo service start {run.name}; relevo service update {run.name} --stop-timeout 10min", LIMIT)
 
 
+def drill(run: Run) -> None:
+    expect("The drill passed" in run.active.sh(f"relevo drill {run.name} --yes", 2 * LIMIT), "a drill moves the database and returns it")
+
+
+def larger_disks(run: Run) -> None:
+    """Follows the tutorial's advice for full disks."""
+    def size() -> int:
+        return int(run.active.sh(f"df --block-size 1 --output=size {run.service.database.directory}").split()[1])
+
+    before = size()
+    for guest in run.cluster.guests:
+        guest.tell_qemu("human-monitor-command", **{"command-line": f"block_resize second {DISK_SIZE + GROWTH}B"})
+        wait_until("the disk has grown", lambda: int(guest.sh(f"blockdev --getsize64 {SECOND_DISK}")) > DISK_SIZE, LIMIT, 1)
+    run.active.sh(f"drbdadm resize {run.name}; resize2fs $(drbdadm sh-dev {run.name})")
+    run.passive.sh(f"drbdadm check-resize {run.name}")
+    run.settle()
+    active_loses_power(run)
+    expect(size() > before + GROWTH // 2, "the other node has the larger file system")
+
+
 def reinstallation(run: Run) -> None:
     """The package creates an empty database below the standby's mount point."""
     standby, database = run.passive, run.service.database
@@ -316,7 +337,7 @@ FAULTS: dict[str, list[Fault]] = {
     "postgresql": [*FIRST_FAULTS, hang, split, both_lost_stale_returns_first, both_lost_current_returns_first, stop_and_start,
                    cluster_update, update_loses_module, replaced_node, forced_recovery, split_brain, older_copy_is_kept,
                    failed_disk],
-    "mariadb": [*FIRST_FAULTS, reinstallation],
+    "mariadb": [*FIRST_FAULTS, reinstallation, larger_disks, drill],
 }
 SLOW_FAULTS: list[Fault] = [late_fence_of_passive, late_fence_of_active]
 

@@ -5,6 +5,7 @@ power stays down until the writes have resumed. Run `make deb` first.
 """
 import argparse
 import contextlib
+import json
 import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -54,6 +55,11 @@ class Services:
 
     def has_drbd_constraint(self) -> bool:
         return "drbd-fence-by-handler" in self.active.sh("cibadmin --query --scope constraints")
+
+    def drbd_obstacles(self) -> list[str]:
+        """Returns why the failover of DRBD and of its group is blocked, for each of them that is."""
+        failover = json.loads(self.active.run("relevo status --json 2>/dev/null").stdout)["failover"]
+        return [one["reason"] for one in failover if one["resource"].startswith(STACKS["drbd"].group) and one["verdict"] == "blocked"]
 
     def wait_until_redundant(self) -> None:
         wait_for_node(self.active, self.passive, online="true", standby="false")
@@ -147,8 +153,12 @@ def replication_link_cut(services: Services) -> None:
         services.cluster.set_link(REPLICATION_LINK, cut=True)
         wait_until("DRBD's handler adds its constraint", services.has_drbd_constraint, LIMIT, 3)
         services.wait_for_writes()
+        obstacles = services.drbd_obstacles()
+        expect(len(obstacles) > 1 and all(f"{services.passive.name} may lack the latest writes" in one for one in obstacles),
+               f"DRBD and its group cannot fail over: {obstacles}")
         services.cluster.set_link(REPLICATION_LINK, cut=False)
         services.wait_until_redundant()
+        wait_until("DRBD and its group can fail over again", lambda: not services.drbd_obstacles(), LIMIT, 3)
 
 
 def cluster_link_cut(services: Services) -> Guest:
