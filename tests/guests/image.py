@@ -47,6 +47,16 @@ MIRRORED_DATABASES = Contents("guests/mirror", "drbd i6300esb autofs4", "udev e2
                               # The tests use these tools. DRBD's handlers do not search this directory.
                               cd /usr/lib/relevo/compat; ln -s $PWD/pcs $PWD/crm_mon $PWD/crm_resource /usr/local/bin""",
                               relevo_packages=("relevo", "relevo-hostd"), downloads="mariadb-server")
+# Debian 12 and 13 have only an empty profile for MariaDB. That of Debian's testing release is for a version with another /usr/share.
+APPARMOR = Contents("guests/apparmor", "drbd overlay veth autofs4", "udev e2fsprogs drbd-utils apparmor bind9 mariadb-server",
+                    """rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*
+                    systemctl disable fstrim.timer named mariadb
+                    cd /usr/lib/relevo/compat; ln -s $PWD/pcs $PWD/crm_mon $PWD/crm_resource /usr/local/bin
+                    cd /tmp; sed -i 's/ [a-z]* main$/ testing main/' /etc/apt/sources.list; apt-get update; apt-get download mariadb-server/testing
+                    dpkg-deb --fsys-tarfile mariadb-server_*.deb | tar -C / -x ./etc/apparmor.d/mariadbd
+                    echo '/usr/share/mysql/** r,' > /etc/apparmor.d/local/mariadbd
+                    apparmor_parser --skip-kernel-load --skip-cache /etc/apparmor.d/mariadbd""",
+                    kernel_options="", relevo_packages=("relevo", "relevo-hostd"))
 TRIAL_STARTS = Contents("guests/trial", "overlay veth loop", "udev nginx socat e2fsprogs",
                         "rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*; systemctl disable nginx")
 CLUSTER_FILE_SYSTEMS = Contents("guests/cluster-file-systems", "dlm gfs2 ocfs2 ocfs2_stack_user configfs dm_mod i6300esb autofs4",

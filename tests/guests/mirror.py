@@ -346,6 +346,7 @@ def convert(cluster: Cluster, service: Mirrored) -> None:
     first = cluster.guests[0]
     first.sh(service.database.fill, LIMIT)
     if service.database is POSTGRESQL:
+        cluster.guests[1].sh("rm /etc/postgresql/*/main/conf.d/listen.conf")  # The tutorial's command must copy it.
         admin = Administrator(cluster.run_on_host)
         admin.open("tutorial-drbd.md")
         admin.run_through("relevo service add")

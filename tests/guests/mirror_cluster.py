@@ -15,6 +15,8 @@ from storage_stacks import DRBD_DEFAULTS, create_cluster
 DISK_SIZE = 256 << 20
 SECOND_DISK, SPARE_DISK, SMALL_DISK = (f"/dev/disk/by-id/virtio-{name}" for name in ("second", "spare", "small"))
 ROWS_BEFORE = 1000
+MARIADB_SETTINGS = ("/etc/mysql/mariadb.conf.d/99-test.cnf",
+                    "[mysqld]\nbind-address = *\nskip-name-resolve\ninnodb_log_file_size = 8M\ninnodb_buffer_pool_size = 16M\n")
 
 
 class Database(NamedTuple):
@@ -59,8 +61,7 @@ def database_servers() -> Iterator[Cluster]:
     with two_guests(Image(Path(BIN).resolve().parent, MIRRORED_DATABASES), DISK_SIZE, more_hardware) as cluster:
         for guest in cluster.guests:
             guest.write_file("/etc/drbd.d/global_common.conf", DRBD_DEFAULTS)
-            guest.write_file("/etc/mysql/mariadb.conf.d/99-test.cnf",
-                             "[mysqld]\nbind-address = *\nskip-name-resolve\ninnodb_log_file_size = 8M\ninnodb_buffer_pool_size = 16M\n")
+            guest.write_file(*MARIADB_SETTINGS)
             guest.sh("""cd /etc/postgresql/*/main; echo 'host all all 192.0.2.0/24 trust' >> pg_hba.conf
                 echo "listen_addresses = '*'" > conf.d/listen.conf""")
         create_cluster(cluster, None)
