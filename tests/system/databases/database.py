@@ -1,8 +1,10 @@
-"""A replicated database on three lab nodes with fencing, and the faults that it must survive while a client writes."""
+"""A replicated database on lab nodes with fencing, and the faults that it must survive while a client writes."""
+import contextlib
 import subprocess
 import threading
 import time
 import xml.etree.ElementTree as ElementTree
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -81,7 +83,9 @@ class Database:
     def others(self, node: str) -> list[str]:
         return [other for other in self.nodes if other != node]
 
-    def wait_until_healthy(self, instances: int = 3) -> None:
+    def wait_until_healthy(self, absent: int = 0) -> None:
+        instances = len(self.nodes) - absent
+
         def is_healthy() -> bool:
             owners = self.lab.owners()
             if len(owners) != 1:
@@ -92,8 +96,8 @@ class Database:
                     and self.is_replicating(owners[0], instances - 1))
         wait_until(f"{instances} instances run and replicate", is_healthy, LIMIT, 1)
 
-    def check_rows(self, fault: str, instances: int = 3) -> None:
-        self.wait_until_healthy(instances)
+    def check_rows(self, fault: str, absent: int = 0) -> None:
+        self.wait_until_healthy(absent)
         count = len(self.acknowledged)
         wait_until("the client writes again", lambda: len(self.acknowledged) > count + 10, LIMIT)
         promised = {number for number, replicated in list(self.acknowledged) if replicated}
@@ -152,7 +156,7 @@ class Database:
     def power_loss(self, rejoins: bool = True) -> None:
         node = self.primary()
         self.lab.lab("power-off", node)
-        self.check_rows("a power loss", instances=2)
+        self.check_rows("a power loss", absent=1)
         expect(self.fenced_nodes() == [node], f"only {node} has been fenced")
         if not rejoins:
             return
@@ -163,13 +167,12 @@ class Database:
         written = self.rows(self.primary())
         wait_until(f"{node} has all rows", lambda: written <= self.rows(node), LIMIT, 1)
 
-    def run(self, short: bool) -> None:
-        started = time.monotonic()
-        self.set_up()
-        print(f"the database is up after {time.monotonic() - started:.0f} s", flush=True)
+    @contextlib.contextmanager
+    def client_writing(self) -> Iterator[None]:
         # The source is an argument because the checkout may be in a directory that the lab hosts do not share.
         source = (Path(__file__).parent / "row_writer.py").read_text()
-        command = [RELEVO, "lab", "exec", "--name", self.lab.name, "client", "--", "python3", "-c", source, self.protocol, VIP]
+        command = [RELEVO, "lab", "exec", "--name", self.lab.name, "client", "--", "python3", "-c", source,
+                   self.protocol, VIP, str(len(self.nodes) - 1)]
         writer = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
 
         def read_acknowledgements() -> None:
@@ -178,6 +181,15 @@ class Database:
 
         threading.Thread(target=read_acknowledgements, daemon=True).start()
         try:
+            yield
+        finally:
+            writer.terminate()
+
+    def run(self, short: bool) -> None:
+        started = time.monotonic()
+        self.set_up()
+        print(f"the database is up after {time.monotonic() - started:.0f} s", flush=True)
+        with self.client_writing():
             self.check_rows("the first start")
             self.switchover()
             expect(not self.status(self.primary()).findall("failures/failure"), "no action has failed")
@@ -185,5 +197,3 @@ class Database:
                 self.kill()
                 self.restart()
             self.power_loss(rejoins=not short)
-        finally:
-            writer.terminate()

@@ -18,11 +18,16 @@ from skips import skip
 DATABASES: dict[str, type[Database]] = {"paf": Paf, "pgsql": Pgsql, "galera": Galera, "redis": Redis}
 
 
-def test() -> None:
-    kind = DATABASES[sys.argv[1]]
+def installed_database(name: str) -> type[Database]:
+    kind = DATABASES[name]
     for pattern, package in kind.files.items():
         if not any(Path("/").glob(pattern)):
             skip(f"the package {package} is missing. 'make deps-services' installs it")
+    return kind
+
+
+def test() -> None:
+    kind = installed_database(sys.argv[1])
     with Lab(nodes=3, bare=True) as lab:
         kind(lab).run(short="--short" in sys.argv)
 

@@ -56,5 +56,5 @@ END
     def move_primary(self, primary: str, target: str) -> None:
         self.shell(target, f"pcs node standby {primary}")
         wait_until(f"the virtual IP leaves {primary}", lambda: self.primary() != primary, LIMIT, 0.5)
-        self.wait_until_healthy(2)
+        self.wait_until_healthy(absent=1)
         self.shell(target, f"pcs node unstandby {primary}")

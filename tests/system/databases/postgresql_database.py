@@ -127,7 +127,7 @@ END
             pcs -f cib.xml constraint order demote db-clone then stop vip symmetrical=false kind=Optional"""
 
     def is_replicating(self, primary: str, replicas: int) -> bool:
-        return len(self.standbys(primary)) == replicas and "HS:sync" in self.attribute_values(primary, "db-status")
+        return len(self.standbys(primary)) == replicas and (not replicas or "HS:sync" in self.attribute_values(primary, "db-status"))
 
     def move_primary(self, primary: str, target: str) -> None:
         self.shell(target, f"pcs node standby {primary}")
@@ -140,7 +140,7 @@ END
 
     def repair_running_node(self, node: str) -> None:
         wait_until(f"the virtual IP leaves {node}", lambda: self.primary() != node, LIMIT, 0.5)
-        self.wait_until_healthy(2)
+        self.wait_until_healthy(absent=1)
         self.repair(node)
 
     def repair(self, node: str) -> None:

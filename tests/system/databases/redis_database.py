@@ -1,4 +1,4 @@
-"""Redis with one primary and two replicas under the agent redis."""
+"""Redis with one primary and its replicas under the agent redis."""
 from database import Database
 
 

@@ -1,6 +1,6 @@
 """A database client that writes numbered rows until it is stopped, and reconnects after every error.
 
-usage: row_writer.py postgresql|mariadb|redis ADDRESS
+usage: row_writer.py postgresql|mariadb|redis ADDRESS REPLICAS
 It prints "NUMBER REPLICATED" for each row that the server acknowledged. REPLICATED is 0 if the server made no promise
 that the row survives a failover.
 """
@@ -71,6 +71,7 @@ class Mariadb(Connection):
 
 class Redis(Connection):
     port = 6379
+    replicas = 0
 
     def request(self, command: str) -> int:
         self.server.sendall(f"{command}\r\n".encode())
@@ -80,9 +81,9 @@ class Redis(Connection):
         return int(answer[1:])
 
     def write(self, number: int) -> bool:
-        # Replication is asynchronous, and either replica may be promoted.
+        # Replication is asynchronous, and any replica may be promoted.
         self.request(f"SADD numbers {number}")
-        return self.request("WAIT 2 200") == 2
+        return self.request(f"WAIT {self.replicas} 200") == self.replicas
 
 
 def write_rows(protocol: type[Connection], address: str) -> None:
@@ -102,4 +103,5 @@ def write_rows(protocol: type[Connection], address: str) -> None:
 
 
 if __name__ == "__main__":
+    Redis.replicas = int(sys.argv[3])
     write_rows({"postgresql": Postgresql, "mariadb": Mariadb, "redis": Redis}[sys.argv[1]], sys.argv[2])
