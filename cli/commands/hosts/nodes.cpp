@@ -33,6 +33,7 @@
 #include "common/io/local_time.hpp"
 #include "common/message/codes/fencing_change.hpp"
 #include "common/message/codes/general.hpp"
+#include "common/message/codes/hostd.hpp"
 #include "common/message/codes/hosts.hpp"
 #include "common/message/codes/sbd_command.hpp"
 #include "common/message/codes/witness_command.hpp"
@@ -221,6 +222,16 @@ int add(const Arguments& args) {
   return code;
 }
 
+/// Destroys the cluster on a node. A failure is printed as an error and has no message, unless the node does not answer
+/// and `may_be_offline` is set.
+Status destroy_on(const io::Root& root, const std::string& name, bool force, bool may_be_offline) {
+  if (may_be_offline)
+    if (const auto answer = hostd::client::request_on(root, name, ops.doctor_clock);
+        !answer && !answer.error().reason.find(msg::hostd::connect_failed).empty())
+      return pass(answer.error());
+  return hostd::client::request(root, ops.destroy_hosts, {.hosts = {name}, .force = force}).map([](const auto&) {});
+}
+
 int remove(const Arguments& args) {
   const bool force = args.has("force");
   const auto prefix = args.value("root");
@@ -253,15 +264,16 @@ int remove(const Arguments& args) {
       return hostd::client::print_errors(quorate.error());
     if (const auto safe = args.has("skip-offline") && !force ? check_dlm_can_stop(root, name) : Status{}; !safe)
       return hostd::client::print_errors(safe.error());
-    const auto destroyed = hostd::client::request(root, ops.destroy_hosts, {.hosts = {name}, .force = force});
-    if (!destroyed && !args.has("skip-offline") && !force) {
+    const bool may_be_offline = args.has("skip-offline") || force;
+    const auto destroyed = destroy_on(root, name, force, may_be_offline);
+    if (!destroyed && !may_be_offline) {
       const int code = hostd::client::print_errors(destroyed.error());
       print_warning(msg::hosts::removal_aborted());
       return code;
     }
     // The user has accepted an unreachable node, so the failure is not an error of this command.
     if (!destroyed) {
-      print_warning(destroyed.error().reason);
+      if (!destroyed.error().reason.empty()) print_warning(destroyed.error().reason);
       print_warning(msg::hosts::removed_node_may_run_resources(name));
     }
     witness_admin::wait_for_claim(root, 60s);
