@@ -85,6 +85,13 @@ Names nodes_running_beside_data(const Service& current, const Service& wanted, c
   return nodes;
 }
 
+bool has_clients_on(const std::string& local_node, const Service& current, const Service& wanted,
+                    const NodeReports& reports, const std::string& holder) {
+  const auto local = reports.find(local_node);
+  return current.units.empty() && holder.empty() && !wanted.definition.everywhere && local != reports.end() &&
+         std::ranges::any_of(wanted.units, [&](const auto& unit) { return has_running_copy(unit, local->second); });
+}
+
 Placement place_beside_data(const Service& current, const Service& wanted, const cib::Document& target,
                             const Prediction& prediction, const Names& data_nodes,
                             const forecast::Conditions& conditions) {

@@ -14,6 +14,11 @@ namespace relevo::cli::service {
 [[nodiscard]] Names nodes_running_beside_data(const Service& current, const Service& wanted, const NodeReports& reports,
                                               const std::string& local_node, const std::string& predicted_node);
 
+/// Returns whether a new service should start on `local_node` although it has no data there. If it already runs there
+/// and brings a new virtual IP, its clients still use the address of that node. `holder` has the virtual IP now.
+[[nodiscard]] bool has_clients_on(const std::string& local_node, const Service& current, const Service& wanted,
+                                  const NodeReports& reports, const std::string& holder);
+
 /// Where a service runs after a change, and what the user must know about it.
 struct Placement {
   Prediction prediction;

@@ -319,7 +319,11 @@ class Update final : public procedure::StepMachine {
     }
     const auto data_nodes =
         nodes_running_beside_data(original_, wanted_, checked_, environment_.local_node, prediction_.address_node);
-    const auto placement = place_beside_data(original_, wanted_, target, prediction_, data_nodes, *conditions_);
+    auto candidates = data_nodes;
+    if (candidates.empty() &&
+        has_clients_on(environment_.local_node, original_, wanted_, checked_, status_of(state, wanted_).node))
+      candidates.push_back(environment_.local_node);
+    const auto placement = place_beside_data(original_, wanted_, target, prediction_, candidates, *conditions_);
     prediction_ = placement.prediction;
     start_node_ = placement.start_node;
     // In a service that is stopped, no copy replaces the running one.

@@ -577,7 +577,17 @@ TEST_CASE("A new service starts on the node where it runs beside its data") {
   }
   SECTION("a copy without data does not move the address") {
     cluster.reports = {{"n2", {.states = running.states, .data_units = Names()}}};
+    cluster.environment.local_node = "n2";
     add_and_expect("n1");
+    CHECK(cluster.said(msg::service_placement::copies_stop).empty());
+  }
+  SECTION("a local copy without data gets a new address, because its clients still use the node's own") {
+    const NodeReport without_data{.states = running.states, .data_units = Names()};
+    cluster.reports = {{"n1", without_data}, {"n2", without_data}};
+    const std::string local = GENERATE("n1", "n2");
+    cluster.environment.local_node = local;
+    request.vip = "192.0.2.21";
+    add_and_expect(local);
     CHECK(cluster.said(msg::service_placement::copies_stop).empty());
   }
   SECTION("a ban is named before the change") {
