@@ -1,0 +1,1 @@
+relevo_system_test(first_month month.py IMPORTS services files TIMEOUT 1500)
