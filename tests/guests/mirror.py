@@ -307,10 +307,11 @@ def larger_disks(run: Run) -> None:
         guest.tell_qemu("human-monitor-command", **{"command-line": f"block_resize second {DISK_SIZE + GROWTH}B"})
         wait_until("the disk has grown", lambda: int(guest.sh(f"blockdev --getsize64 {SECOND_DISK}")) > DISK_SIZE, LIMIT, 1)
     run.active.sh(f"drbdadm resize {run.name}; resize2fs $(drbdadm sh-dev {run.name})")
-    run.passive.sh(f"drbdadm check-resize {run.name}")
-    run.settle()
-    active_loses_power(run)
-    expect(size() > before + GROWTH // 2, "the other node has the larger file system")
+    # After a boot, each node must find DRBD's metadata at the new end of its disk.
+    for _ in run.cluster.guests:
+        run.settle()
+        active_loses_power(run)
+        expect(size() > before + GROWTH // 2, f"{run.active.name} has the larger file system")
 
 
 def reinstallation(run: Run) -> None:
