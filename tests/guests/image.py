@@ -186,5 +186,5 @@ class Image:
             apt-get clean; for package in {self.contents.downloads}; do (cd /srv; apt-get download $package); done
             cp /srv/files/*.service /etc/systemd/system; cp /srv/files/guest-commands /usr/local/sbin
             systemctl enable guest-network guest-commands; systemctl mask {' '.join(MASKED_UNITS)}
-            rm -f /etc/hostname /etc/resolv.conf; systemd-machine-id-setup
-            {self.contents.last_commands}""", f"{HERE}/files:/srv/files:ro")
+            {self.contents.last_commands}
+            rm -f /etc/hostname /etc/resolv.conf; systemd-machine-id-setup""", f"{HERE}/files:/srv/files:ro")
