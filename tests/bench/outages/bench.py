@@ -23,6 +23,7 @@ TESTS = Path(__file__).resolve().parents[2]
 TURNS = int(os.environ.get("RELEVO_BENCH_TURNS", "1"))
 JOBS = int(os.environ.get("RELEVO_BENCH_JOBS", "4"))
 NAMES = [f"outages.{case.name}" for case in CASES]
+PEER_PROGRAMS = {"pacemaker": ("pacemakerd", "corosync", "pcs"), "keepalived": ("keepalived",)}
 Run = tuple[Case, str]  # a case, and "ours" or "peer"
 
 
@@ -65,15 +66,15 @@ def measure(build: str, names: list[str]) -> bool:
     """Prints the medians of each case after its last run. Returns False if a run has failed."""
     os.environ["RELEVO_BIN"] = os.path.abspath(f"{build}/bin")
     sys.path.insert(0, str(TESTS / "support"))
-    has_pacemaker = all(shutil.which(program, path="/usr/sbin") for program in ("pacemakerd", "corosync", "pcs"))
-    if not has_pacemaker:
-        print("no peer: Pacemaker is not installed; 'make deps-peers' installs it", file=sys.stderr)
+    peers = {peer for peer, programs in PEER_PROGRAMS.items() if all(shutil.which(program, path="/usr/sbin") for program in programs)}
+    for peer in PEER_PROGRAMS.keys() - peers:
+        print(f"no peer: {peer} is not installed; 'make deps-peers' installs it", file=sys.stderr)
     runs: list[Run] = []
     for case in (case for case in CASES if f"outages.{case.name}" in names):
         if missing := missing_for(case):
             print(f"outages.{case.name} is not measured: {missing}", file=sys.stderr)
         else:
-            runs += ([(case, "ours")] + [(case, "peer")] * (has_pacemaker and case.has_peer())) * TURNS
+            runs += ([(case, "ours")] + [(case, "peer")] * (case.peer in peers)) * TURNS
     series = {case: {figure: Series(f"outages.{case.name}.{figure}", "s", more_is_better=False) for figure in case.figures()}
               for case, _ in runs}
     is_complete = True

@@ -26,6 +26,17 @@ RACE_DELAY = "10s"  # what `relevo fencing setup` configures for the preferred n
 OUTAGE_LIMIT = 150  # seconds
 WAITING_LIMIT = 5  # seconds after the recovery, for the client on the old connection
 READY_AT_ONCE = 'Type=notify\nNotifyAccess=all\nExecStart=/bin/sh -c "systemd-notify --ready; exec sleep infinity"'
+# The interval, the timeout and the number of failures are those of `relevo service add --http`.
+KEEPALIVED_CHECK = """global_defs {
+script_user root
+}
+vrrp_script app {
+script "/usr/bin/curl -sf http://127.0.0.1:8080/"
+interval 5
+timeout 3
+fall 3
+}
+"""
 UNITS = {"app": "ExecStart=/usr/bin/python3 -S /etc/app.py\nStandardError=null", **dict.fromkeys(("one", "two", "three"), READY_AT_ONCE)}
 
 
@@ -82,7 +93,7 @@ def build_relevo(case: Case, lab: Lab, cleanup: contextlib.ExitStack) -> float |
         options += "".join(f" --address {node}={Boards.address(node)}" for node in lab.nodes())
     if case.is_fenced():
         shell(lab, PREFERRED, f"relevo fencing setup --yes {options}")
-    if case.has_peer():
+    if case.has_bmc and case.peer:
         delays = shell(lab, PREFERRED, "cibadmin --query --scope resources | grep pcmk_delay_base")
         assert PREFERRED in delays and f'value="{RACE_DELAY}"' in delays, f"Pacemaker would get another fence delay than this: {delays}"
     shell(lab, PREFERRED, f"relevo service add {case.service} --vip {VIP}; relevo status wait")
@@ -93,22 +104,37 @@ def build_relevo(case: Case, lab: Lab, cleanup: contextlib.ExitStack) -> float |
     return next((node["takeover_ms"] / 1000 for node in nodes if node["name"].startswith(PREFERRED) and node["takeover_ms"]), None)
 
 
-def build_pacemaker(lab: Lab, boards: Boards) -> None:
+def build_pacemaker(case: Case, lab: Lab, boards: Boards | None) -> None:
     peer = Pacemaker()
     for node in lab.nodes():
         shell(lab, node, "systemctl start dbus")  # Pacemaker manages units through it.
         peer.start(lab, node)
     wait_until("Pacemaker has both nodes", lambda: peer.sh(lab, PREFERRED, "crm_mon -1 --output-as=xml", False).count(' online="true"') == 2, 120, 1)
-    devices = [f"stonith create ipmi-{node} fence_ipmilan {' '.join(boards.parameters(node))} pcmk_host_list={node}"
-               + f" pcmk_delay_base={RACE_DELAY}" * (node == PREFERRED) for node in lab.nodes()]
-    commands = [*devices, f"resource create address ocf:heartbeat:IPaddr2 ip={VIP} cidr_netmask=16 --group site",
-                "resource create app systemd:app --group site", f"constraint location site prefers {PREFERRED}=50"]
+    fencing = ["property set stonith-enabled=false"]
+    if boards:
+        fencing = [f"stonith create ipmi-{node} fence_ipmilan {' '.join(boards.parameters(node))} pcmk_host_list={node}"
+                   + f" pcmk_delay_base={RACE_DELAY}" * (node == PREFERRED) for node in lab.nodes()]
+    commands = [*fencing, f"resource create address ocf:heartbeat:IPaddr2 ip={VIP} cidr_netmask=16 --group site",
+                *(f"resource create {unit} systemd:{unit} --group site" for unit in case.units()),
+                f"constraint location site prefers {PREFERRED}=50"]
     peer.sh(lab, PREFERRED, "pcs cluster cib new.xml; " + "".join(f"pcs -f new.xml {command}; " for command in commands)
             + "pcs cluster cib-push new.xml --config; crm_resource --wait")
 
 
-def cause_fault(case: Case, lab: Lab, boards: Boards | None) -> None:
-    if case.fault == "move":
+def build_keepalived(case: Case, lab: Lab) -> None:
+    """The server runs on both nodes, because keepalived moves only the address."""
+    has_check = "--http" in case.service
+    for node, priority in ((PREFERRED, 150), (OTHER, 100)):
+        write_file(lab, node, "/etc/site.conf", f"{KEEPALIVED_CHECK * has_check}vrrp_instance site {{\ninterface eth0\nvirtual_router_id 51\n"
+                   f"priority {priority}\nvirtual_ipaddress {{\n{VIP}/16\n}}\n" + "track_script {\napp\n}\n" * has_check + "}\n")
+        shell(lab, node, "systemctl start app; systemd-run /usr/sbin/keepalived -n -f /etc/site.conf")
+    lab.wait_owner(PREFERRED, 60)
+
+
+def cause_fault(case: Case, is_peer: bool, lab: Lab, boards: Boards | None) -> None:
+    if case.fault == "move" and is_peer:
+        Pacemaker().sh(lab, PREFERRED, f"crm_resource --move --resource site --node {OTHER}")
+    elif case.fault == "move":
         shell(lab, PREFERRED, f"relevo service move app {OTHER}")
     elif case.fault == "deadlock":
         shell(lab, PREFERRED, "touch /run/deadlock")
@@ -123,7 +149,7 @@ def cause_fault(case: Case, lab: Lab, boards: Boards | None) -> None:
         boards.switch(PREFERRED, False)
 
 
-def measure_fault(case: Case, lab: Lab, boards: Boards | None) -> dict[str, float | None]:
+def measure_fault(case: Case, is_peer: bool, lab: Lab, boards: Boards | None) -> dict[str, float | None]:
     with Client(lab, waits=False) as new, Client(lab, waits=True) as waiting:
         # The fault must not always come at the same point between two heartbeats or checks.
         time.sleep(REST_SECONDS + random.random())
@@ -131,7 +157,7 @@ def measure_fault(case: Case, lab: Lab, boards: Boards | None) -> dict[str, floa
         assert len(servers) == 1 and len(waiting.answers) == 1, f"the service was not stable before the fault: {servers}"
         server = servers.pop()
         assert server.startswith(PREFERRED), f"the service runs on {server}, which is not the preferred node"
-        cause_fault(case, lab, boards)
+        cause_fault(case, is_peer, lab, boards)
         recovered = wait_until("the service answers again", lambda: new.first_answer_of_another(server), OUTAGE_LIMIT, 0.2)
         while not waiting.first_answer_of_another(server) and time.monotonic() < recovered + WAITING_LIMIT:
             time.sleep(0.1)
@@ -152,14 +178,15 @@ def main(name: str, side: str) -> None:
             cleanup.enter_context(boards)
         install_units(lab)
         reported = None
-        if side == "peer":
-            assert boards
-            build_pacemaker(lab, boards)
-        else:
+        if side == "ours":
             reported = build_relevo(case, lab, cleanup)
+        elif case.peer == "pacemaker":
+            build_pacemaker(case, lab, boards)
+        else:
+            build_keepalived(case, lab)
         print("ready", flush=True)
         if sys.stdin.readline():
-            print(json.dumps({**measure_fault(case, lab, boards), "reported": reported}), flush=True)
+            print(json.dumps({**measure_fault(case, side == "peer", lab, boards), "reported": reported}), flush=True)
             sys.stdin.read()
 
 
