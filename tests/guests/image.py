@@ -52,7 +52,9 @@ APPARMOR = Contents("guests/apparmor", "drbd overlay veth autofs4", "udev e2fspr
                     """rm /etc/init.d/* /lib/systemd/system-generators/systemd-[!f]*
                     systemctl disable fstrim.timer named mariadb
                     cd /usr/lib/relevo/compat; ln -s $PWD/pcs $PWD/crm_mon $PWD/crm_resource /usr/local/bin
-                    cd /tmp; sed -i 's/ [a-z]* main$/ testing main/' /etc/apt/sources.list; apt-get update; apt-get download mariadb-server/testing
+                    cd /tmp; sed -i 's/ [a-z]* main$/ testing main/' /etc/apt/sources.list
+                    # The index of this release expires after a week, and a mirror can be older. apt still checks its signature.
+                    apt-get -o Acquire::Check-Valid-Until=false update; apt-get download mariadb-server/testing
                     dpkg-deb --fsys-tarfile mariadb-server_*.deb | tar -C / -x ./etc/apparmor.d/mariadbd
                     echo '/usr/share/mysql/** r,' > /etc/apparmor.d/local/mariadbd
                     apparmor_parser --skip-kernel-load --skip-cache /etc/apparmor.d/mariadbd""",

@@ -73,6 +73,7 @@ REGULAR_STEPS = [
     Step("watchdog.sbd_migration", f"{SYSTEM}/sbd/migration.py", BUSY_LAB),
 
     *(Step(f"databases.{name}", f"{SYSTEM}/databases/databases.py {name}", BUSY_LAB) for name in ("paf", "pgsql", "galera", "redis")),
+    *(Step(f"databases.two_nodes.{name}", f"{SYSTEM}/databases/two_nodes.py {name}", BUSY_LAB) for name in ("paf", "pgsql", "galera", "redis")),
     Step("services.packages", f"{SYSTEM}/services/debian_packages.py", 1),
     Step("services.data_of_packages", f"{SYSTEM}/services/local_data.py packages", BUSY_LAB),
     Step("services.web", f"{SYSTEM}/services/web.py --full", BUSY_LAB),
@@ -142,6 +143,7 @@ STEPS_WITH_INPUTS = [
     # With this token timeout, DRBD notices a lost peer before the cluster does. guest.storage covers the other services and faults.
     guest("storage_long_token", "storage.py --token 30000 --stacks drbd --only active_loses_power passive_loses_power cluster_link_cut", 2, *STORAGE),
     *(guest(f"mirror_{database}", f"mirror.py {database}", 2, *MIRROR) for database in ("postgresql", "mariadb")),
+    guest("apparmor", "apparmor.py", 2, "tests/guests/apparmor.py", "tests/guests/mirror_cluster.py", *TWO_GUESTS, "cli/diagnosis/trial"),
     guest("mirror_witness", "mirror_witness.py", 2, *MIRROR),
     *(guest(f"mirror_conversion_{node}", f"mirror_conversion.py {node}", 2, *MIRROR) for node in ("node1", "node2")),
     *(guest(f"gfs2_{group}", f"cluster_file_systems.py --only {group}", 2, *GFS2) for group in ("faults", "operations", "variants")),
