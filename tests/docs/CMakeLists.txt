@@ -14,6 +14,8 @@ foreach(check links wording spelling topics manual_page checker)
     ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support")
 endforeach()
 
+add_test(NAME docs.picture COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/pictures/failover.py)
+
 # add_tutorial_test(name page program:package...): runs the commands of a tutorial or a how-to page in a lab.
 function(add_tutorial_test name)
   add_test(NAME docs.tutorial.${name} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/run_tutorial.py ${ARGN})
