@@ -11,7 +11,7 @@ from mirror_cluster import POSTGRESQL, SECOND_DISK, SMALL_DISK, Mirrored, boot_a
 from skips import need_program
 from storage_cluster import LIMIT, Cluster, wait_until_idle
 
-ADD = POSTGRESQL.add_command
+ADD = f"{POSTGRESQL.add_command} --files /etc/postgresql"  # as in the tutorial
 # The command is held when it runs the tool with such arguments: after new metadata, in the copy, and after the commit.
 POINTS = {"metadata": "*mkfs.ext4*", "copy": "*mount\\ -t\\ ext4\\ -o\\ ro*", "commit": "*drbdadm\\ adjust*"}
 HOLDING_SETPRIV = """#!/bin/sh

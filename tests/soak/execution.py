@@ -21,7 +21,7 @@ SKIP_LINE = re.compile(r"^\s*(?:[Ss]kipped: *|SKIPPED )(\S.*)$", re.MULTILINE)
 CLEANUP_SECONDS = 120
 POLL_SECONDS = 0.1
 PYTHON_PATH = ("tests/support", "tests/system/chaos", "tests/system/watchdog", "tests/system/mixed", "tests/system/services",
-               "tests/system/trial", "tests/system/joints", "tests/system/files")
+               "tests/system/trial", "tests/system/joints", "tests/system/files", "tests/docs")
 WHEN_IDLE = [sys.executable, str(SOURCE / "tests/support/when_idle.py")]
 # After one of these signals has arrived, every step stops.
 received_signals: list[int] = []

@@ -1,21 +1,18 @@
 """The manual's recipes for databases work on two nodes, through a failover, the return of the old primary and an update.
 
-usage: two_nodes.py paf|pgsql|galera|redis
+usage: two_nodes.py paf|pgsql|galera|redis    with tests/support and tests/docs in PYTHONPATH
 
 The nodes run systemd. The commands that prepare PAF, create the resources and start the update are read from the manual.
 """
 import re
 import sys
-from pathlib import Path
 
 from database import LIMIT, Database
 from databases import installed_database
 from doctor_findings import problems_in
 from labkit import Lab, expect, main, wait_until
+from markdown import GUIDE, code_blocks  # type: ignore[import]
 from skips import need_program
-
-sys.path.append(str(Path(__file__).resolve().parents[2] / "docs"))
-from markdown import GUIDE, code_blocks  # type: ignore[import]  # noqa: E402
 
 AGENTS = {"paf": "pgsqlms", "pgsql": "pgsql", "galera": "galera", "redis": "redis"}
 NODES = ("nodo1.example.com", "nodo2.example.com")
