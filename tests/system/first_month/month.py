@@ -3,8 +3,8 @@
 It begins with docs/guide/tutorial-application.md. Every command on every host counts, except status commands and the
 installation of other software. A customer places orders meanwhile, and each confirmed one must exist after every task.
 
-Lab hosts cannot run DRBD, so a shared disk stands in for the mirror. The commands that format and fill it do not count,
-because `--mirror` does that work.
+The test uses a shared disk instead of a mirror, because lab hosts cannot run DRBD. The total excludes the commands that
+format that disk and copy the data to it. With a mirror, `relevo service add` performs both steps.
 """
 import contextlib
 import json
@@ -210,7 +210,7 @@ class Month:
                 shell(self.lab, node, ERASE)
                 self.lab.lab("power-off", node)
                 self.lab.lab("power-on", node)
-            self.admin.run(SPARE, f"base64 -d > {BACKUP}", archive)  # stands for scp
+            self.admin.run(SPARE, f"base64 -d > {BACKUP}", archive)  # replaces scp
             for node in self.nodes:
                 self.admin.run(node, f"relevo config restore {BACKUP} --local")
             for node in self.nodes:

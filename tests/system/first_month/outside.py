@@ -15,7 +15,7 @@ LIMIT = 120  # seconds for any recovery, on a loaded machine
 
 
 class Customer:
-    """Use as a context manager. It keeps placing orders at `address`, which stands for the site's DNS record."""
+    """Use as a context manager. It keeps placing orders at `address`, which a test changes as a user would change the DNS record."""
 
     def __init__(self, lab: Lab, address: str) -> None:
         self.lab, self.address = lab, address
