@@ -171,7 +171,7 @@ void Controller::Impl::heard(const groups::Member&, Resync&&, Turn& turn) {
 
 void Controller::Impl::watch_round(Turn& turn) {
   sync.proceed_if_overdue(membership.me(), replica, turn);
-  sync.exclude_if_overdue(replica, turn);
+  sync.exclude_if_overdue(turn);
   // An excluded member leaves the group only after its resources are down. Otherwise another node could start a
   // resource that is still stopping here.
   if (sync.is_excluded() && membership.is_joined() && !sync.round().is_active() && !node_view().has_to_stop() &&

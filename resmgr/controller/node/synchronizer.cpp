@@ -119,9 +119,11 @@ void Synchronizer::proceed_if_overdue(const groups::Member& me, const Replica& r
   turn.send(Proceed{replica.ring().ring});
 }
 
-void Synchronizer::exclude_if_overdue(Replica& replica, Turn& turn) {
-  if (!is_excluded() && passed_over_since_ && turn.now > *passed_over_since_ + exclusion_limit_)
-    exclude(msg::controller::synchronized_without_node(), replica, turn);
+void Synchronizer::exclude_if_overdue(Turn& turn) {
+  if (is_excluded() || !passed_over_since_ || turn.now <= *passed_over_since_ + exclusion_limit_) return;
+  // The round continues. The others take this member back at its Hello, and expect it to load their Image.
+  exclusion_reason_ = offline_reason_ = msg::controller::synchronized_without_node();
+  turn.say(Level::error, msg::event::excluded(exclusion_reason_));
 }
 
 void Synchronizer::give_up_if_overdue(const groups::Member& me, Turn& turn) {

@@ -56,8 +56,8 @@ class Synchronizer {
 
   /// On the DC, sends Proceed after the process grace if a node in the Totem ring has no resource manager in sync.
   void proceed_if_overdue(const groups::Member& me, const Replica& replica, Turn& turn);
-  /// Excludes this member if the others have continued without it for too long.
-  void exclude_if_overdue(Replica& replica, Turn& turn);
+  /// Excludes this member until the end of the round if the others have continued without it for too long.
+  void exclude_if_overdue(Turn& turn);
   /// Sends GiveUp for the members that have delayed the round for too long.
   void give_up_if_overdue(const groups::Member& me, Turn& turn);
   /// Returns when give_up_if_overdue() is due.

@@ -7,7 +7,7 @@ relevo_test(controller_health SOURCES health_test.cpp DEPS relevo_resmgr_control
 relevo_test(controller_watchdog SOURCES watchdog_test.cpp DEPS relevo_resmgr_controller relevo_resmgr_explain)
 relevo_test(controller_proofs SOURCES proofs_test.cpp two_nodes_test.cpp running_cluster_test.cpp releases_test.cpp unmanaged_test.cpp
   DEPS relevo_resmgr_controller)
-relevo_test(controller_recovery SOURCES contrary_evidence_test.cpp lone_node_test.cpp power_and_race_test.cpp repair_test.cpp storage_access_test.cpp
+relevo_test(controller_recovery SOURCES contrary_evidence_test.cpp lone_node_test.cpp power_and_race_test.cpp repair_test.cpp slow_members_test.cpp storage_access_test.cpp
   DEPS relevo_resmgr_controller relevo_resmgr_forecast)
 relevo_test(resmgr_files SOURCES files_test.cpp DEPS relevo_resmgr_daemon)
 relevo_test(resmgr_scale SOURCES scale_test.cpp DEPS relevo_resmgr_daemon nlohmann_json::nlohmann_json)

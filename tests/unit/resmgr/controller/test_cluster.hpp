@@ -51,6 +51,8 @@ class TestCluster {
     std::set<std::string> unmanaged;              ///< the last Output::unmanaged
     std::optional<AttributeMap> kept;             ///< Output::kept_attributes
     std::vector<executor::Operation> remembered;  ///< the sum of Output::remember
+    Duration lag{};                               ///< the process reads each input this late, except for a Tick
+    std::deque<std::pair<Instant, Input>> unread;
   };
   /// A call to power a node off, which the device has not answered yet.
   struct FenceCall {
@@ -184,7 +186,10 @@ class TestCluster {
   void pass(Duration time) {
     for (const auto end = now + time; now < end;) {
       now = std::min(end, now + std::chrono::milliseconds(100));
-      for (const auto& [id, node] : nodes) feed(id, Tick{});
+      for (const auto& [id, node] : nodes) {
+        step(id, Tick{});
+        read_inputs(id);
+      }
       report_pings();
       deliver();
     }
@@ -351,6 +356,20 @@ class TestCluster {
   }
 
   void feed(std::uint32_t id, Input value) {
+    nodes[id].unread.emplace_back(now, std::move(value));
+    read_inputs(id);
+  }
+
+  void read_inputs(std::uint32_t id) {
+    auto& node = nodes[id];
+    while (!node.unread.empty() && node.unread.front().first + node.lag <= now) {
+      auto value = std::move(node.unread.front().second);
+      node.unread.pop_front();
+      step(id, std::move(value));
+    }
+  }
+
+  void step(std::uint32_t id, Input value) {
     auto& node = nodes[id];
     if (!node.powered || node.exited) return;
     auto out = node.core.step(std::move(value), now, wall());

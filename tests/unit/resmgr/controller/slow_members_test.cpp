@@ -1,0 +1,71 @@
+// Tests for sync rounds in which a resource manager reads its messages late, as on an overloaded node.
+#include <catch2/catch.hpp>
+#include <chrono>
+#include <cstdint>
+#include <random>
+#include <string>
+
+#include "tests/unit/resmgr/controller/test_cluster.hpp"
+
+namespace relevo::controller::testing {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Starts a sync round in which n1 is so slow that the others continue without it.
+void rejoin_slowly(TestCluster& cluster, Duration lag) {
+  TestCluster::Partition others;
+  for (std::uint32_t id = 2; id <= cluster.nodes.size(); ++id) others.push_back(id);
+  auto all = others;
+  all.insert(all.begin(), 1);
+  cluster.nodes[1].lag = lag;
+  cluster.connect({{1}, others});
+  cluster.connect({all});
+}
+
+void end_lags(TestCluster& cluster) {
+  for (auto& [id, node] : cluster.nodes) node.lag = {};
+  cluster.pass(200ms);
+}
+
+TEST_CASE("a slow member that drops out just before the end of its sync is not fenced") {
+  TestCluster cluster(2);
+  rejoin_slowly(cluster, 1500ms);
+  cluster.pass(1400ms);
+  cluster.nodes[2].lag = 900ms;
+  cluster.pass(1600ms);
+  // n1 has read its own Hello, and n2 has taken it back. Only the Image is still unread.
+  cluster.nodes[1].lag = 1h;
+  cluster.pass(2s);
+  REQUIRE(cluster.holders("S1").empty());
+  end_lags(cluster);
+  cluster.pass(1s);
+  CHECK(cluster.holders("S1") == "n1");
+  cluster.pass(20s);
+  CHECK(cluster.fence_calls.empty());
+  CHECK(cluster.count("start S1") == 1);
+}
+
+TEST_CASE("after any delays in a sync, no fence begins once the members respond again") {
+  const auto seed = GENERATE(range(1U, 101U));
+  CAPTURE(seed);
+  std::mt19937 random(seed);
+  const auto below = [&](std::uint32_t limit) { return std::chrono::milliseconds(random() % limit); };
+  TestCluster cluster(2 + (seed % 2));
+  rejoin_slowly(cluster, 1100ms + below(1500));
+  cluster.pass(1500ms);
+  for (const auto end = cluster.now + 2500ms + below(6000); cluster.now < end; cluster.pass(100ms))
+    for (auto& [id, node] : cluster.nodes)
+      if (random() % 10 == 0) node.lag = below(id == 1 ? 4000 : 900);
+  end_lags(cluster);
+  // A member that has been silent for the whole grace period is rightly fenced.
+  const auto earlier_calls = cluster.fence_calls.size();
+  cluster.pass(15s);
+  CHECK(cluster.fence_calls.size() == earlier_calls);
+  if (earlier_calls == 0)
+    for (const auto& [id, node] : cluster.nodes)
+      CHECK(cluster.holders(fmt::format("S{}", id)) == fmt::format("n{}", id));
+}
+
+}  // namespace
+}  // namespace relevo::controller::testing
