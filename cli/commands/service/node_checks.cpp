@@ -177,9 +177,10 @@ void add_mount_assertions(const LocalPart& part, bool is_forced, service::NodeRe
     report.problems.push_back(msg::mirror_setup::hidden_files(before));
 }
 
-std::optional<takeover::Listeners> listeners_of(const LocalPart& part) {
+std::optional<takeover::Listeners> listeners_of(
+    const LocalPart& part, doctor::ActivationOwner activation_owner = doctor::ActivationOwner::systemd) {
   if (!part.includes(part.service.unit_id)) return std::nullopt;
-  return doctor::find_listeners(part.checks, part.virtual_addresses, doctor::Clock::now() + 10s);
+  return doctor::find_listeners(part.checks, part.virtual_addresses, doctor::Clock::now() + 10s, activation_owner);
 }
 
 }  // namespace
@@ -226,13 +227,14 @@ Result<service::NodeReport> inspect_node(const io::Root& root, const service::No
   if (!part) return pass(part.error());
   const auto& wanted = part->service.definition;
   service::NodeReport report;
+  takeover::Listeners sockets;
   const auto is_listening = [&] {
-    report.listeners = listeners_of(*part);
+    sockets = listeners_of(*part, doctor::ActivationOwner::service).value_or(takeover::Listeners());
     if (!order.holds_address) return true;
     auto ports = service::checked_ports(wanted);
     // The start of a health check has already waited for the service.
     bool is_ready = order.is_settled || !ports.empty();
-    for (const auto& one : report.listeners.value_or(takeover::Listeners())) {
+    for (const auto& one : sockets) {
       if (part->service.unit_with_id(one.resource) == nullptr) continue;
       is_ready |= one.protocol == "UDP";
       if (one.protocol == "TCP") ports.insert(one.port);
@@ -246,11 +248,12 @@ Result<service::NodeReport> inspect_node(const io::Root& root, const service::No
   };
   // systemd reports a unit of Type=simple as started before it has opened its sockets.
   (void)wait_until(is_listening, std::min<std::chrono::milliseconds>(wanted.start_timeout.value_or(10s), 2min), 250ms);
+  report.listeners = listeners_of(*part);
   report.open_ports = report.ports[wanted.address];
   report.data_paths = doctor::record_service_data(root, order.service).paths;
   // A UDP socket on an ephemeral port belongs to a client.
   constexpr std::uint16_t first_ephemeral_port = 32768;
-  for (const auto& one : report.listeners.value_or(takeover::Listeners()))
+  for (const auto& one : sockets)
     if (one.protocol == "UDP" && one.port < first_ephemeral_port &&
         part->service.unit_with_id(one.resource) != nullptr &&
         (one.scope == takeover::listener_scope::any || one.scope == takeover::listener_scope::virtual_ip))

@@ -24,7 +24,8 @@ std::set<std::string> socket_inodes_of(const std::filesystem::path& process) {
 }
 
 std::optional<takeover::Listeners> read_listeners(const std::vector<ResourceCheck>& resources,
-                                                  const std::set<std::string>& virtual_addresses) {
+                                                  const std::set<std::string>& virtual_addresses,
+                                                  ActivationOwner activation_owner) {
   constexpr std::size_t max_table = 64U << 20, max_process_file = 1U << 20;
   std::map<std::string, takeover::Listener> by_inode;
   for (const std::string protocol : {"TCP", "UDP"})
@@ -35,8 +36,8 @@ std::optional<takeover::Listeners> read_listeners(const std::vector<ResourceChec
       if (!table && (version.empty() || io::file_exists(path))) return std::nullopt;
       if (table) by_inode.merge(parse_socket_table(*table, protocol, virtual_addresses));
     }
-  // With socket activation, systemd has the port on every node and passes it to the service.
-  const auto of_systemd = socket_inodes_of("/proc/1");
+  const auto of_systemd =
+      activation_owner == ActivationOwner::systemd ? socket_inodes_of("/proc/1") : std::set<std::string>();
   for (const auto& process : entries_of("/proc")) {
     if (!parse_uint(process.filename().string())) continue;
     const auto read = [&](const char* name) { return io::read_file(process / name, max_process_file).value_or(""); };
@@ -56,13 +57,13 @@ std::optional<takeover::Listeners> read_listeners(const std::vector<ResourceChec
 
 std::optional<takeover::Listeners> find_listeners(const std::vector<ResourceCheck>& resources,
                                                   const std::set<std::string>& virtual_addresses,
-                                                  Clock::time_point deadline) {
+                                                  Clock::time_point deadline, ActivationOwner activation_owner) {
   std::vector<ResourceCheck> services;
   std::ranges::copy_if(resources, std::back_inserter(services),
                        [](const auto& one) { return address_parameter(one.type).empty(); });
   if (services.empty()) return std::nullopt;
   // Reading the files of a process blocks while that process waits for a hung file system.
-  const auto job = [services, virtual_addresses] { return read_listeners(services, virtual_addresses); };
+  const auto job = [=] { return read_listeners(services, virtual_addresses, activation_owner); };
   return Parallel<std::optional<takeover::Listeners>>({job}, 1, deadline).take(0).value_or(std::nullopt);
 }
 

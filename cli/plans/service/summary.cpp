@@ -158,7 +158,7 @@ void Summary::add_result(const ServiceStatus& status, const NodeReport& active, 
       for (const auto port : active.ports.at(address)) ports.push_back(std::to_string(port));
     info.push_back(ports.empty() ? msg::service::holds_address(status.node, address)
                                  : msg::service::answers(status.node, address, join(ports, ", ")));
-    if (ports.empty() && !listens([](const auto& one) { return one.protocol == "UDP"; }))
+    if (ports.empty() && active.udp_ports.empty() && !listens([](const auto& one) { return one.protocol == "UDP"; }))
       warnings.push_back(msg::service::no_port(join(wanted.units, ", "), address));
   }
   // The unit has started on the node with the address, but could not start there again after a failover.

@@ -10,7 +10,7 @@ foreach(scenario IN ITEMS guard override members removal)
 endforeach()
 
 # `relevo service`, and the pages of the manual that describe it.
-foreach(scenario IN ITEMS nginx refusals failover haproxy disk update units firewall)
+foreach(scenario IN ITEMS nginx refusals failover haproxy disk update units firewall activation)
   relevo_system_test(services.command.${scenario} service_command.py ${scenario})
 endforeach()
 foreach(scenario IN ITEMS start kill jobs reports)

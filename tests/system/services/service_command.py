@@ -1,6 +1,6 @@
 """`relevo service` with Debian's nginx and HAProxy, on two hosts that follow the quick start.
 
-usage: scenarios.py nginx|refusals|failover|haproxy|disk|update|units|firewall
+usage: scenarios.py nginx|refusals|failover|haproxy|disk|update|units|firewall|activation
 """
 import json
 import sys
@@ -364,8 +364,22 @@ def firewall(lab: Lab) -> None:
     shell(lab, "nodo1", UPDATE_NGINX)
 
 
+def activation(lab: Lab) -> None:
+    """The service receives its port from systemd, as Debian's MariaDB does. The socket unit is active on both nodes."""
+    for node in lab.nodes():
+        write_file(lab, node, "/etc/systemd/system/front.socket", "[Socket]\nListenStream=8080\n[Install]\nWantedBy=sockets.target\n")
+        write_file(lab, node, "/etc/systemd/system/front.service", "[Service]\nExecStart=/lib/systemd/systemd-socket-proxyd 127.0.0.1:80\n")
+        shell(lab, node, "systemctl daemon-reload; systemctl enable --now front.socket")
+    quick_start(lab)
+    said = shell(lab, "nodo1", f"relevo service add front --vip {VIP} 2>&1")
+    print(said)
+    expect("TCP port 8080" in said and "no port" not in said, "add reports the port of the socket unit")
+    shell(lab, "nodo1", "relevo service move front")
+    expect(shell(lab, "client", f"curl -sf -m 5 http://{VIP}:8080/") == "nodo2", "the other node serves the client after a move")
+
+
 def test() -> None:
-    scenario = {one.__name__: one for one in (nginx, refusals, failover, haproxy, disk, update, units, firewall)}[sys.argv[1]]
+    scenario = {one.__name__: one for one in (nginx, refusals, failover, haproxy, disk, update, units, firewall, activation)}[sys.argv[1]]
     for program, package in (("nginx", "nginx-light"), ("curl", "curl"), ("/lib/systemd/systemd", "systemd")):
         need_program(program, package)
     if scenario is disk:
