@@ -114,6 +114,8 @@ void apply_entry(const Cluster& cluster, const Entry& entry, Presence& presence)
       presence.failed_task = entry.task;
       presence.on_fail = on_fail;
     }
+  } else if (pending && entry.task == "start" && presence.failed_task == "monitor") {
+    presence.failed_task.clear();  // the entry has replaced that of the stop, so the recovery is under way
   } else if (succeeded && (!is_monitor || (entry.interval > 0 && presence.failed_task == "monitor"))) {
     presence.failed_task.clear();
   }

@@ -172,6 +172,13 @@ TEST_CASE("plan checker: finds a failure that is not recovered") {
   CHECK_THAT(report_after(cib, [](scheduler::Plan& plan) { plan.actions.clear(); }), Contains("recovery:"));
 }
 
+TEST_CASE("plan checker: accepts a failed monitor whose restart is under way") {
+  TestCib cib = promoted_on_n1(
+      "<operations><op id='m' name='monitor' interval='1s' role='Promoted' on-fail='demote'/></operations>");
+  cib.history["db"]["n1"] = {{"monitor", 7, 8, 1000}, pending("start")};
+  CHECK(report_after(cib, [](scheduler::Plan&) {}).empty());
+}
+
 TEST_CASE("plan checker: finds a runnable action that waits for a blocked one") {
   TestCib cib = moving_primitive();
   CHECK_THAT(report_after(cib, [](scheduler::Plan& plan) { find_action(plan, "stop a n1")->runnable = false; }),
