@@ -8,6 +8,7 @@
 #include <array>
 
 #include "common/config/cluster_config.hpp"
+#include "resmgr/cib/notices.hpp"
 #include "resmgr/forecast/forecast.hpp"
 #include "resmgr/takeover/record.hpp"
 #include "tests/sim/cluster/world.hpp"
@@ -255,8 +256,11 @@ void World::wait_until_quiet() {
     const bool is_fencing = std::ranges::count(snapshot.fences, model::FenceState::pending, &model::Fence::state) > 0;
     const auto is_work = [&](const auto& entry) {
       const AgentRun& run = entry.second;
-      // The power checks and the retries of a failing fence never end.
+      // The power checks never end, and neither do the retries of a failing fence or of a failing `on` after it.
       if (run.action == "list" || run.action == "status") return false;
+      if (run.action == "on" && run.target && !hosts_.at(*run.target).process &&
+          snapshot.cib.contains(cib::power_on_notice))
+        return false;
       if (run.target) return !has_failing_fence(snapshot.fences, hosts_.at(*run.target).name);
       // An action of the DC can wait for a slow monitor.
       return !run.recurring || (!snapshot.idle && !is_fencing);

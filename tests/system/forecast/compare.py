@@ -52,7 +52,8 @@ class Cluster:
 
     def configure(self) -> None:
         first = self.rng.choice(self.lab.nodes()) + DOMAIN
-        self.sh(f"""pcs property set no-quorum-policy={self.setup.policy}
+        # While a fence fails, a node that shuts down stops its own resources after half of shutdown-escalation.
+        self.sh(f"""pcs property set no-quorum-policy={self.setup.policy} shutdown-escalation=60s
             pcs resource create r0 ocf:heartbeat:Dummy state=/run/r0.state op monitor interval=1s meta migration-threshold=1
             pcs resource create r1 ocf:heartbeat:Dummy state=/run/r1.state op monitor interval=1s
             pcs resource create db ocf:pacemaker:Stateful state=/run/db.state promotable
