@@ -117,7 +117,7 @@ void Controller::Impl::log_discarded_configurations(Turn& turn) {
 }
 
 void Controller::Impl::end_round(bool newcomer, Turn& turn) {
-  sync.finish_round();
+  sync.finish_round(turn);
   membership.on_synced();
   // The new state may lack what this node sent before or during the round, so each part checks or sends it again.
   shutdown.announce_again();
@@ -171,11 +171,15 @@ void Controller::Impl::heard(const groups::Member&, Resync&&, Turn& turn) {
 
 void Controller::Impl::watch_round(Turn& turn) {
   sync.proceed_if_overdue(membership.me(), replica, turn);
-  sync.exclude_if_overdue(turn);
+  sync.exclude_if_overdue(node_view().has_to_stop(), replica, turn);
   // An excluded member leaves the group only after its resources are down. Otherwise another node could start a
   // resource that is still stopping here.
-  if (sync.is_excluded() && membership.is_joined() && !sync.round().is_active() && !node_view().has_to_stop() &&
-      local.is_quiet()) {
+  // A member that has just joined again has yet to take part in a round.
+  const bool may_leave = sync.is_excluded() && membership.is_joined() && membership.has_sent_hello() &&
+                         !sync.is_round_due() && !node_view().has_to_stop() && local.is_quiet();
+  // The others may have taken a slow member back and sent it requests. If it left with those pending, it would be
+  // fenced.
+  if (may_leave && !sync.request_resync(turn)) {
     membership.leave_and_rejoin_later(turn);
     sync.on_left_group();
   }

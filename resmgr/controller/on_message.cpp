@@ -128,6 +128,8 @@ void Controller::Impl::heard(const groups::Member& from, OpRequest&& m, Turn& tu
   const bool accepted = replica.apply(m);
   leader.on_request(m, accepted, turn.now);
   if (accepted) arrivals.on_request(m, node_view());
+  // The request may depend on a resource that this node has stopped. The sync discards it, and the DC plans again.
+  if (sync.awaits_resync() && m.node == membership.name()) return;
   if (!accepted || watchdog_guard.delays(m, watchdog_daemon, node_view(), turn) || m.node != membership.name()) return;
   if (m.operation.task == "cancel") {
     const auto task = cancelled_task(m.operation);

@@ -107,7 +107,7 @@ bool has_planning_dc(const Shutdown::Conditions& conditions, const NodeView& nod
 }
 
 bool is_in_sync_round(const NodeView& node) {
-  return node.membership.is_connected() && node.sync.was_synced() && node.sync.round().is_active();
+  return node.membership.is_connected() && node.sync.was_synced() && node.sync.is_round_due();
 }
 
 /// Returns whether the cluster can still probe this node, or complete a migration to it.

@@ -10,7 +10,7 @@ void Synchronizer::begin_round(const std::vector<groups::Member>& members, Repli
   if (is_synced_) current_members_ = {replica.seniority().begin(), replica.seniority().end()};
   is_synced_ = false;
   replica.begin_sync();
-  has_sent_image_ = false;
+  has_sent_image_ = awaits_resync_ = false;
   unheard_since_.reset();
   round_.restart(members, now);
 }
@@ -97,7 +97,17 @@ void Synchronizer::defer(const groups::Member& from, Message message) {
   if (round_.is_active()) round_.keep(from, std::move(message));
 }
 
-void Synchronizer::finish_round() {
+bool Synchronizer::request_resync(Turn& turn) {
+  if (!std::exchange(needs_resync_, false)) return false;
+  has_requested_resync_ = awaits_resync_ = true;
+  passed_over_since_.reset();
+  turn.send(Resync{});
+  return true;
+}
+
+void Synchronizer::finish_round(Turn& turn) {
+  // The Image has this node's history from a Hello that may be older than its local stop.
+  has_requested_resync_ = request_resync(turn);
   round_.end();
   current_members_.clear();
   is_synced_ = was_synced_ = true;
@@ -119,11 +129,12 @@ void Synchronizer::proceed_if_overdue(const groups::Member& me, const Replica& r
   turn.send(Proceed{replica.ring().ring});
 }
 
-void Synchronizer::exclude_if_overdue(Turn& turn) {
-  if (is_excluded() || !passed_over_since_ || turn.now <= *passed_over_since_ + exclusion_limit_) return;
-  // The round continues. The others take this member back at its Hello, and expect it to load their Image.
-  exclusion_reason_ = offline_reason_ = msg::controller::synchronized_without_node();
-  turn.say(Level::error, msg::event::excluded(exclusion_reason_));
+void Synchronizer::exclude_if_overdue(bool has_to_stop, Replica& replica, Turn& turn) {
+  if (was_fenced_ || !passed_over_since_ || turn.now <= *passed_over_since_ + exclusion_limit_) return;
+  passed_over_since_.reset();
+  exclude(msg::controller::synchronized_without_node(), replica, turn);
+  // A member that stays slow must not restart the round forever. Once it runs nothing, a new round tells nothing new.
+  needs_resync_ = has_to_stop || !has_requested_resync_;
 }
 
 void Synchronizer::give_up_if_overdue(const groups::Member& me, Turn& turn) {
@@ -158,7 +169,7 @@ void Synchronizer::on_own_fence(Replica& replica) {
 }
 
 void Synchronizer::drop_out(UserMessage why, Replica& replica) {
-  is_synced_ = false;
+  is_synced_ = needs_resync_ = false;
   replica.begin_sync();
   replica.on_left_behind();
   round_.end();

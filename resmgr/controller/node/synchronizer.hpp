@@ -48,7 +48,10 @@ class Synchronizer {
   /// Keeps a message that must be applied after the Image. Outside a round, the message is dropped.
   void defer(const groups::Member& from, Message message);
   /// Records that the Image has been loaded. This member is then in sync and no longer excluded.
-  void finish_round();
+  /// Calls request_resync().
+  void finish_round(Turn& turn);
+  /// Sends Resync if one is due after exclude_if_overdue(). Returns whether it did.
+  [[nodiscard]] bool request_resync(Turn& turn);
   /// Returns the messages that defer() has kept, in their order of delivery.
   [[nodiscard]] std::vector<std::pair<groups::Member, Message>> take_deferred() { return round_.take_kept(); }
 
@@ -56,8 +59,9 @@ class Synchronizer {
 
   /// On the DC, sends Proceed after the process grace if a node in the Totem ring has no resource manager in sync.
   void proceed_if_overdue(const groups::Member& me, const Replica& replica, Turn& turn);
-  /// Excludes this member until the end of the round if the others have continued without it for too long.
-  void exclude_if_overdue(Turn& turn);
+  /// Excludes this member if the others have continued without it for too long.
+  /// `has_to_stop` means that the exclusion will stop a resource.
+  void exclude_if_overdue(bool has_to_stop, Replica& replica, Turn& turn);
   /// Sends GiveUp for the members that have delayed the round for too long.
   void give_up_if_overdue(const groups::Member& me, Turn& turn);
   /// Returns when give_up_if_overdue() is due.
@@ -84,6 +88,10 @@ class Synchronizer {
   [[nodiscard]] bool is_synced() const { return is_synced_; }
   /// Returns whether this member has been in sync since it connected to the membership daemon.
   [[nodiscard]] bool was_synced() const { return was_synced_; }
+  /// Returns whether a round is running, or this member has requested one.
+  [[nodiscard]] bool is_round_due() const { return round_.is_active() || awaits_resync_; }
+  /// Returns whether the round of request_resync() has yet to begin.
+  [[nodiscard]] bool awaits_resync() const { return awaits_resync_; }
   /// Returns whether `me` is the DC.
   [[nodiscard]] bool is_dc(const groups::Member& me, const Replica& replica) const {
     return is_synced_ && replica.leader() == me;
@@ -114,6 +122,9 @@ class Synchronizer {
   bool was_synced_ = false;
   bool has_sent_image_ = false;
   bool was_fenced_ = false;
+  bool needs_resync_ = false;
+  bool has_requested_resync_ = false;  ///< and no round has ended since without another request
+  bool awaits_resync_ = false;
   std::optional<Instant> unheard_since_;      ///< the DC has waited since then for a resource manager in its ring
   std::optional<Instant> passed_over_since_;  ///< a GiveUp removed this member from the round at that time
   UserMessage exclusion_reason_;

@@ -28,14 +28,19 @@ void end_lags(TestCluster& cluster) {
   cluster.pass(200ms);
 }
 
-TEST_CASE("a slow member that drops out just before the end of its sync is not fenced") {
-  TestCluster cluster(2);
+/// Stalls n1 after it has read its own Hello. The others have taken it back, and only the Image is still unread.
+void stall_before_image(TestCluster& cluster) {
   rejoin_slowly(cluster, 1500ms);
   cluster.pass(1400ms);
   cluster.nodes[2].lag = 900ms;
   cluster.pass(1600ms);
-  // n1 has read its own Hello, and n2 has taken it back. Only the Image is still unread.
+  cluster.nodes[2].lag = {};
   cluster.nodes[1].lag = 1h;
+}
+
+TEST_CASE("a slow member that drops out just before the end of its sync is not fenced") {
+  TestCluster cluster(2);
+  stall_before_image(cluster);
   cluster.pass(2s);
   REQUIRE(cluster.holders("S1").empty());
   end_lags(cluster);
@@ -44,6 +49,57 @@ TEST_CASE("a slow member that drops out just before the end of its sync is not f
   cluster.pass(20s);
   CHECK(cluster.fence_calls.empty());
   CHECK(cluster.count("start S1") == 1);
+}
+
+TEST_CASE("a slow member that shuts down while it is excluded is not fenced") {
+  TestCluster cluster(2);
+  stall_before_image(cluster);
+  cluster.nodes[1].unread.emplace_front(cluster.now - 1h, ShutdownRequested{});
+  cluster.pass(2s);
+  end_lags(cluster);
+  cluster.pass(20s);
+  CHECK(cluster.nodes[1].exited);
+  CHECK(cluster.fence_calls.empty());
+  CHECK(cluster.holders("S1") == "n2");
+}
+
+TEST_CASE("a slow member does not run a monitor that was requested before it stopped the resource") {
+  TestCluster cluster(3);
+  stall_before_image(cluster);
+  ApplyRequest add_monitor;
+  add_monitor.change.operations.push_back({cib::Verb::modify, "resources", R"(<primitive id="S1"><operations>
+      <op id="m" name="monitor" interval="10s" on-fail="fence"/></operations></primitive>)",
+                                           true});
+  cluster.ask(2, std::move(add_monitor));
+  cluster.pass(2s);
+  REQUIRE(cluster.holders("S1").empty());
+  end_lags(cluster);
+  cluster.pass(20s);
+  CHECK(cluster.fence_calls.empty());
+  CHECK(cluster.holders("S1") == "n1");
+  CHECK(cluster.count("monitor S1 on n1") == 1);
+}
+
+TEST_CASE("a member that has the best state and stays slow does not keep its peer from running the services") {
+  TestCluster cluster(2, {{"stonith-enabled", "false"}});
+  cluster.starts_from_disk = true;
+  cluster.input(2, ShutdownRequested{});
+  cluster.pass(3s);
+  cluster.power_off(2);
+  cluster.connect({{1}});
+  cluster.pass(2s);
+  cluster.nodes[1].lag = GENERATE(as<Duration>(), 1200ms, 2500ms, 3500ms);
+  cluster.boot(2);
+  cluster.connect({{1, 2}});
+  cluster.pass(2min);
+  CHECK(cluster.holders("S1") == "n2");
+
+  // The member has left the group. Its next attempt to join must last until the view arrives.
+  end_lags(cluster);
+  cluster.pass(2min);
+  cluster.connect({{1, 2}});
+  cluster.pass(1s);
+  CHECK(cluster.nodes[1].core.digest() == cluster.nodes[2].core.digest());
 }
 
 TEST_CASE("after any delays in a sync, no fence begins once the members respond again") {

@@ -389,8 +389,11 @@ class TestCluster {
     if (out.unmanaged) node.unmanaged = *out.unmanaged;
     if (out.exit) node.kept = out.kept_attributes;
     const bool leaves = out.leave && !delays_departures;
-    if (out.join || leaves) node.in_group = out.join;
-    if (leaves) leavers_.push_back(id);
+    if (out.join || leaves) node.in_group = !leaves;  // the daemon leaves after it has joined
+    if (leaves) {
+      node.view.clear();
+      leavers_.push_back(id);
+    }
     if (out.persist) node.disk = *out.persist;
     if (out.persist) local_.emplace_back(id, Stored{out.persist->ticket, {}});
     if (out.ping && confirms_pings) local_.emplace_back(id, PingAnswered{});
