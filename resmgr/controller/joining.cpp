@@ -164,7 +164,8 @@ void Controller::Impl::heard(const groups::Member& from, Proceed&& m, Turn& turn
   configuration_changed();
 }
 
-void Controller::Impl::heard(const groups::Member&, Resync&&, Turn& turn) {
+void Controller::Impl::heard(const groups::Member& from, Resync&&, Turn& turn) {
+  if (from == membership.me()) sync.on_own_resync();
   turn.say(Level::warning, msg::event::resynchronizing());
   begin_round(turn);
 }

@@ -10,7 +10,7 @@ void Synchronizer::begin_round(const std::vector<groups::Member>& members, Repli
   if (is_synced_) current_members_ = {replica.seniority().begin(), replica.seniority().end()};
   is_synced_ = false;
   replica.begin_sync();
-  has_sent_image_ = awaits_resync_ = false;
+  has_sent_image_ = false;
   unheard_since_.reset();
   round_.restart(members, now);
 }
@@ -99,15 +99,22 @@ void Synchronizer::defer(const groups::Member& from, Message message) {
 
 bool Synchronizer::request_resync(Turn& turn) {
   if (!std::exchange(needs_resync_, false)) return false;
-  has_requested_resync_ = awaits_resync_ = true;
+  ++undelivered_resyncs_;
+  ++recent_resyncs_;
+  last_resync_ = turn.now;
   passed_over_since_.reset();
   turn.send(Resync{});
   return true;
 }
 
+void Synchronizer::on_own_resync() {
+  // The check for diverging states sends Resync too.
+  if (undelivered_resyncs_ > 0) --undelivered_resyncs_;
+}
+
 void Synchronizer::finish_round(Turn& turn) {
   // The Image has this node's history from a Hello that may be older than its local stop.
-  has_requested_resync_ = request_resync(turn);
+  (void)request_resync(turn);
   round_.end();
   current_members_.clear();
   is_synced_ = was_synced_ = true;
@@ -133,8 +140,9 @@ void Synchronizer::exclude_if_overdue(bool has_to_stop, Replica& replica, Turn& 
   if (was_fenced_ || !passed_over_since_ || turn.now <= *passed_over_since_ + exclusion_limit_) return;
   passed_over_since_.reset();
   exclude(msg::controller::synchronized_without_node(), replica, turn);
-  // A member that stays slow must not restart the round forever. Once it runs nothing, a new round tells nothing new.
-  needs_resync_ = has_to_stop || !has_requested_resync_;
+  // Members that stay slow must not restart the round forever. A second request only reports further stops.
+  if (turn.now > last_resync_ + std::chrono::minutes(1)) recent_resyncs_ = 0;
+  needs_resync_ = recent_resyncs_ < (has_to_stop ? 2 : 1);
 }
 
 void Synchronizer::give_up_if_overdue(const groups::Member& me, Turn& turn) {
@@ -155,6 +163,7 @@ void Synchronizer::on_membership_lost(UserMessage why) {
   offline_reason_ = std::move(why);
   is_synced_ = was_synced_ = false;
   round_ = {};
+  undelivered_resyncs_ = 0;
   current_members_.clear();
 }
 
@@ -165,6 +174,7 @@ void Synchronizer::exclude(UserMessage why, Replica& replica, Turn& turn) {
 
 void Synchronizer::on_own_fence(Replica& replica) {
   was_fenced_ = true;
+  undelivered_resyncs_ = 0;  // this process ignores all further messages
   drop_out(msg::controller::this_node_fenced(), replica);
 }
 

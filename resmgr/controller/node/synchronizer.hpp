@@ -52,6 +52,8 @@ class Synchronizer {
   void finish_round(Turn& turn);
   /// Sends Resync if one is due after exclude_if_overdue(). Returns whether it did.
   [[nodiscard]] bool request_resync(Turn& turn);
+  /// Records that a Resync from this member has been delivered.
+  void on_own_resync();
   /// Returns the messages that defer() has kept, in their order of delivery.
   [[nodiscard]] std::vector<std::pair<groups::Member, Message>> take_deferred() { return round_.take_kept(); }
 
@@ -89,9 +91,9 @@ class Synchronizer {
   /// Returns whether this member has been in sync since it connected to the membership daemon.
   [[nodiscard]] bool was_synced() const { return was_synced_; }
   /// Returns whether a round is running, or this member has requested one.
-  [[nodiscard]] bool is_round_due() const { return round_.is_active() || awaits_resync_; }
+  [[nodiscard]] bool is_round_due() const { return round_.is_active() || awaits_resync(); }
   /// Returns whether the round of request_resync() has yet to begin.
-  [[nodiscard]] bool awaits_resync() const { return awaits_resync_; }
+  [[nodiscard]] bool awaits_resync() const { return undelivered_resyncs_ > 0; }
   /// Returns whether `me` is the DC.
   [[nodiscard]] bool is_dc(const groups::Member& me, const Replica& replica) const {
     return is_synced_ && replica.leader() == me;
@@ -123,8 +125,9 @@ class Synchronizer {
   bool has_sent_image_ = false;
   bool was_fenced_ = false;
   bool needs_resync_ = false;
-  bool has_requested_resync_ = false;  ///< and no round has ended since without another request
-  bool awaits_resync_ = false;
+  int undelivered_resyncs_ = 0;
+  int recent_resyncs_ = 0;  ///< the requests since the last minute without one
+  Instant last_resync_;
   std::optional<Instant> unheard_since_;      ///< the DC has waited since then for a resource manager in its ring
   std::optional<Instant> passed_over_since_;  ///< a GiveUp removed this member from the round at that time
   UserMessage exclusion_reason_;
