@@ -106,6 +106,8 @@ void apply_entry(const Cluster& cluster, const Entry& entry, Presence& presence)
     return set_inactive(presence);
 
   presence.may_run = true;
+  // A pending start has replaced the entry of the stop, so the recovery is under way.
+  const bool is_restarting = pending && entry.task == "start" && presence.failed_task == "monitor";
   if (!pending && !succeeded) {
     // A failure that blocks recovery remains in effect when further failures follow.
     const bool blocked =
@@ -114,9 +116,8 @@ void apply_entry(const Cluster& cluster, const Entry& entry, Presence& presence)
       presence.failed_task = entry.task;
       presence.on_fail = on_fail;
     }
-  } else if (pending && entry.task == "start" && presence.failed_task == "monitor") {
-    presence.failed_task.clear();  // the entry has replaced that of the stop, so the recovery is under way
-  } else if (succeeded && (!is_monitor || (entry.interval > 0 && presence.failed_task == "monitor"))) {
+  } else if (is_restarting ||
+             (succeeded && (!is_monitor || (entry.interval > 0 && presence.failed_task == "monitor")))) {
     presence.failed_task.clear();
   }
   presence.surely_runs = succeeded && !ignored && presence.failed_task.empty();
