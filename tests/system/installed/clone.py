@@ -11,13 +11,14 @@ import sys
 from labkit import expect, main
 from testhosts import QUICKLY, SOURCE, Bed, need_systemd
 
+# GCC and CMake are newer than those of Debian 12, so they are not packages.
 PACKAGES = f"""git clone -q file://{SOURCE} relevo
 cd relevo
 debian/rules override_dh_auto_configure > /dev/null
 grep '^CMAKE_.*_FLAGS:' build/release/CMakeCache.txt
 rm -r build
 cmake --preset release -D RELEVO_TESTS=OFF
-{QUICKLY} dpkg-buildpackage -b -us -uc
+{QUICKLY} dpkg-buildpackage -b -us -uc --no-check-builddeps
 lintian --allow-root ../*.deb"""
 INSTALL = """cd relevo
 make install PREFIX=/opt/relevo

@@ -11,6 +11,7 @@ import time
 
 from labkit import VIP, expect, main, run, wait_until
 from skips import skip
+from systemd_lab import ADAPT_REDIS_UNIT
 from testhosts import BUILD, Bed, need_systemd, todays_package
 
 # The process of each unit, and the packages whose scripts stop or start it.
@@ -86,9 +87,7 @@ def test() -> None:
     with Bed(2) as bed:
         for node in bed.nodes():
             on(bed, node, f"dpkg -i {' '.join(packages)}; systemctl enable --now systemd-journald relevo-hostd")
-            # A test host lacks the capability that the user namespace of Redis needs.
-            on(bed, node, "cd /etc/systemd/system; mkdir redis-server.service.d; "
-                          "printf '[Service]\\nPrivateUsers=no\\n' > redis-server.service.d/test.conf; systemctl daemon-reload")
+            on(bed, node, ADAPT_REDIS_UNIT)
         lines = on(bed, "nodo1", f"relevo vip add {VIP}").splitlines()
         on(bed, "nodo2", next(line for line in lines if line.startswith("relevo vip join")))
         for unit in units:

@@ -14,7 +14,7 @@ from typing import Any
 
 from labkit import RELEVO, VIP, Lab, expect, main, need_disks, run, wait_until
 from skips import need_program
-from systemd_lab import shell, wait_idle, write_file
+from systemd_lab import ADAPT_REDIS_UNIT, shell, wait_idle, write_file
 
 ODD_FILE = "/var/lib/app's data, 100%/a:b@c [1].db"
 APPLICATION = """import os, sqlite3, sys, time
@@ -168,14 +168,14 @@ def packages(lab: Lab) -> None:
     units = sys.argv[2:] or list(PACKAGES)
     install_missing_packages(lab, [PACKAGES[unit][0] for unit in units])
     for node in lab.nodes():
-        # A lab host skips the early boot, and lacks the capability that the user namespace of Redis needs.
-        write_file(lab, node, "/etc/systemd/system/redis-server.service.d/test.conf", "[Service]\nPrivateUsers=no\n")
+        shell(lab, node, ADAPT_REDIS_UNIT)
         # A resolver would query the root servers when it starts.
         write_file(lab, node, "/etc/bind/named.conf.options",
                    'options { directory "/var/cache/bind"; forward only; forwarders { 127.0.0.1 port 9; }; };\n')
         write_file(lab, node, "/etc/unbound/unbound.conf.d/test.conf", 'forward-zone:\n  name: "."\n  forward-addr: 127.0.0.1@9\n')
         # Squid otherwise waits 30 seconds for its clients at each stop.
         write_file(lab, node, "/etc/squid/conf.d/test.conf", "shutdown_lifetime 0 seconds\n")
+        # A lab host skips the early boot.
         shell(lab, node, "systemd-tmpfiles --create --prefix /run --prefix /var/run; systemctl daemon-reload", check=False)
     form_cluster(lab)
     for unit in units:

@@ -3,6 +3,13 @@ import shlex
 
 from labkit import RELEVO, Lab, run
 
+# A lab host lacks the capabilities for the private users and devices of Redis's unit. The unit also executes libraries only from /usr/lib,
+# but a compiler that is not a package can install its own C++ library elsewhere.
+ADAPT_REDIS_UNIT = r"""mkdir /etc/systemd/system/redis-server.service.d
+printf '[Service]\nPrivateUsers=no\nPrivateDevices=no\nNoExecPaths=\n' > /etc/systemd/system/redis-server.service.d/lab.conf
+systemctl daemon-reload
+"""
+
 
 def shell(lab: Lab, node: str, line: str, check: bool = True) -> str:
     """Runs a shell command on a node, and returns its standard output and standard error."""

@@ -1,6 +1,8 @@
 """Real services, and defects that prevent their failover."""
 from typing import NamedTuple
 
+from systemd_lab import ADAPT_REDIS_UNIT
+
 # Runs on both nodes.
 PREPARATION = r"""
 echo ok > /var/www/html/index.html; mkdir -p /var/www/site /var/log/site /etc/nginx/tls /var/opt/app/lib /var/opt/app/work /var/opt/tool
@@ -17,10 +19,7 @@ cd /etc/systemd/system
 printf '%s\n' [Service] User=app WorkingDirectory=/var/opt/app/work EnvironmentFile=/etc/default/app Environment=PYTHONPATH=/var/opt/app/lib \
   'ExecStart=/usr/bin/python3 /var/opt/app/main.py' > app.service
 cp /bin/sleep /var/opt/tool/toold; printf '[Service]\nExecStart=/var/opt/tool/toold infinity\n' > tool.service
-# A lab host lacks what these settings of Redis need.
-mkdir redis-server.service.d; printf '[Service]\nPrivateUsers=no\nPrivateDevices=no\n' > redis-server.service.d/lab.conf
-systemctl daemon-reload
-"""
+""" + ADAPT_REDIS_UNIT
 # The options of `relevo service add`. The addresses are 172.31.0.101 and up.
 SERVICES = {"nginx": "--http /health", "haproxy": "--check 'http :8080/up'", "redis-server": "--check 'tcp 127.0.0.1:6379'",
             "postgresql": "--check 'command pg_isready -q'", "app": "--check 'http :8000/health'", "tool": ""}
