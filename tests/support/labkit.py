@@ -273,6 +273,12 @@ class Ownership:
         self.watcher.terminate()
         self.watcher.wait()
 
+    def power_off(self, node: str) -> None:
+        """Powers a node off. The kernel reports the loss of its address only when the lab removes it, which can follow the takeover."""
+        with self.lock:
+            self.events.append((time.monotonic(), node, False))
+        self.lab.lab("power-off", node)
+
     def longest_overlap(self, since=0.0):
         """Seconds of the longest time with two owners; an overlap that still lasts counts up to now."""
         owners, started, longest = set(), None, 0.0

@@ -99,7 +99,7 @@ def replace_node(life: Life) -> None:
     lost, survivor, spare = life.holder, life.standby, "nodo3"
     life.stage.lost_node, life.holder, life.members = lost, survivor, [survivor, spare]
     life.stage.ends_life = True
-    life.lab.lab("power-off", lost)
+    life.ownership.power_off(lost)
     life.wait_served_by(survivor, "a power failure")
     life.wait_idle()
     if not life.status()["cluster"]["fencing_enabled"]:
