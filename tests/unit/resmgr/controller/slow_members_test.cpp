@@ -92,7 +92,7 @@ TEST_CASE("a member that has the best state and stays slow does not keep the ser
   cluster.boot(2);
   cluster.connect({{1, 2}});
   cluster.pass(2min);
-  CHECK_THAT(cluster.holders("S1"), Catch::Matches("n[12]"));
+  CHECK_THAT(cluster.holders("S1"), Catch::Matchers::Matches("n[12]"));
 
   // If the member has left the group, its next attempt to join must last until the view arrives.
   end_lags(cluster);
@@ -110,7 +110,7 @@ TEST_CASE("two members that stay slow do not restart the round forever") {
   cluster.events.clear();
   cluster.pass(1min);
   CHECK(cluster.count("stop") == 0);
-  CHECK_THAT(cluster.holders("S1"), Catch::Matches("n[123]"));
+  CHECK_THAT(cluster.holders("S1"), Catch::Matchers::Matches("n[123]"));
 }
 
 TEST_CASE("a slow member exits if it learns of its fence before its own Resync") {
