@@ -77,6 +77,7 @@ const AttributeRow* find_attribute_row(AttributeKind kind, std::string_view name
       {node, "relevo-power-on*", other_resources},
       {node, "relevo-provider-*", other_resources},
       {node, "relevo-run-loaded", other_resources},
+      {node, "relevo-run-record", other_resources},
       {node, "relevo-run-shared", other_resources},
       {node, "relevo-run-standing", other_resources},
       {node, "relevo-run-taken", other_resources},

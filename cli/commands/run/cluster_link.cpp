@@ -112,9 +112,10 @@ void ClusterLink::read_cib(View& view) {
     if (is_member(node)) on_members_.insert(resource);
   auto loaded = edit::vip::transient_attribute_values(document, run_file::announcement_attribute);
   auto shared = edit::vip::transient_attribute_values(document, run_file::shared_attribute);
+  auto records = edit::vip::transient_attribute_values(document, run_file::record_attribute);
   for (const auto& node : node_admin::cluster_nodes(*session_)) {
     if (node.member && is_member(node.name) && loaded.contains(node.name))
-      view.announcements[node.name] = {loaded[node.name], shared[node.name]};
+      view.announcements[node.name] = {loaded[node.name], shared[node.name], records[node.name]};
     if (is_removed(node.name) && !node.member) view.has_leftovers = true;
   }
 }

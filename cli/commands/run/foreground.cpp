@@ -208,6 +208,7 @@ Status Foreground::publish(const Decision& decision) {
   return cluster_.publish(
       {{model::taken_attribute, addresses_.taken()},
        {model::run_standing_attribute, model::run_warning("", standing).empty() ? "" : model::encode(standing)},
+       {run_file::record_attribute, decision.announcement.record},
        {run_file::shared_attribute, decision.announcement.shared},
        {run_file::announcement_attribute, decision.announcement.loaded}});
 }

@@ -20,6 +20,19 @@ constexpr std::string_view new_suffix = "-new", replaced_mark = "-";
 
 bool is_member(const View& view, const std::string& node) { return std::ranges::count(view.members, node) != 0; }
 
+/// Returns the record of a file that has been loaded since the cluster agreed on its present one.
+std::string record_of(const std::string& digest, const View& view) {
+  return digest + " " + (view.agreed ? view.agreed->digest : digest_of(""));
+}
+
+/// The suffix alone is not enough: it stays in the CIB after an agreement, until its node takes the next step.
+bool counts_as_new(const Announcement& announcement, const View& view) {
+  if (!announcement.loaded.ends_with(new_suffix)) return false;
+  const auto digest = announcement.loaded.substr(0, announcement.loaded.size() - new_suffix.size());
+  const auto& record = announcement.record;
+  return record.empty() || record == digest || record == record_of(digest, view);
+}
+
 /// Returns whether a member stays in contact with the others when `target` replaces cluster.conf.
 bool is_kept(const std::string& node, const Layout& target, const View& view) {
   const auto now = view.layout->nodes.find(node), next = target.nodes.find(node);
@@ -94,7 +107,7 @@ Decision Agreement::step(const View& view, Instant now) {
   if (own_) {
     note_progress(view, now);
     update_record(view, out);
-    out.announcement = {own_->digest + std::string(is_new() ? new_suffix : ""), own_->shared_digest};
+    out.announcement = {own_->digest + std::string(is_new() ? new_suffix : ""), own_->shared_digest, record_};
     out.action = restart_step(view, now);
     send_beacons(view, now, out);
   } else if (view.daemons == Daemons::stopped) {
@@ -162,15 +175,15 @@ bool Agreement::is_stuck(const View& view) const {
 bool Agreement::is_new() const { return !record_.ends_with(replaced_mark); }
 
 bool Agreement::is_new_anywhere(const View& view) const {
-  return is_new() || std::ranges::any_of(view.announcements, [this](const auto& one) {
-           return is_same(one.second) && one.second.loaded.ends_with(new_suffix);
+  return is_new() || std::ranges::any_of(view.announcements, [&](const auto& one) {
+           return is_same(one.second) && counts_as_new(one.second, view);
          });
 }
 
 void Agreement::update_record(const View& view, Decision& out) {
   // Without quorum, the CIB may be the node's own first one, or out of date.
   if (view.daemons == Daemons::running && view.is_quorate) {
-    const auto current = own_->digest + " " + (view.agreed ? view.agreed->digest : digest_of(""));
+    const auto current = record_of(own_->digest, view);
     if (record_ == own_->digest) record_ = current;
     if (record_ != current || is_agreed(view)) record_ = fmt::format("{} {}", own_->digest, replaced_mark);
   }

@@ -27,7 +27,9 @@
 namespace relevo::cli::run_file {
 
 /// The transient attributes in which each node publishes its Announcement. Release 0.4.0 has only the first.
-inline constexpr const char *announcement_attribute = "relevo-run-loaded", *shared_attribute = "relevo-run-shared";
+inline constexpr const char* announcement_attribute = "relevo-run-loaded";
+inline constexpr const char* shared_attribute = "relevo-run-shared";
+inline constexpr const char* record_attribute = "relevo-run-record";
 
 /// Returns the short digest of a shared_text().
 [[nodiscard]] std::string digest_of(const std::string& text);
@@ -46,6 +48,7 @@ using VersionPtr = std::shared_ptr<const Version>;
 struct Announcement {
   std::string loaded;  ///< Version::digest, with the suffix `-new` if the file counts for rule 2
   std::string shared;  ///< Version::shared_digest
+  std::string record;  ///< the last Decision::record, which names the agreed file that the suffix refers to
   bool operator==(const Announcement&) const = default;
 };
 

@@ -172,15 +172,29 @@ class History {
       if (is_listed(host)) pair.push_back(&host);
     if (pair.size() != 2) return;
     note("return with an earlier file");
+    if (rng_.chance(1, 2)) {
+      note("the earlier file was never in effect");
+      auto edited = file_;
+      edited.groups.push_back({{"192.0.2.8"}});
+      pair[1]->input.version = core::version_of(edited);
+      world_.reload(*pair[1]);
+      world_.run_for(2s);
+    }
     world_.stop(*pair[1]);
     file_.groups.push_back({{"192.0.2.9"}});
     publish();
     pair[0]->input = input_;
     world_.reload(*pair[0]);
     world_.run_for(10s);
+    pair[1]->zone = 1;
     world_.start(*pair[1]);
-    world_.run_for(10s);
-    world_.stop(*pair[0]);
+    pause();
+    pair[1]->zone = 0;
+    const auto has_change = [&] { return pair[1]->disk.agreed->shared_digest == input_.version->shared_digest; };
+    for (const auto end = world_.now + 10s; world_.now < end && !has_change();) world_.run_for(100ms);
+    // The other node can fail before this one has looked at the new configuration.
+    if (rng_.chance(1, 2)) world_.run_for(10s);
+    rng_.chance(1, 2) ? world_.stop(*pair[0]) : world_.kill(*pair[0]);
     world_.run_for(10s);
     if (world_.holders(virtual_ips(input_.version).back()).empty()) world_.fail("a failover has undone a change");
   }

@@ -176,7 +176,11 @@ void World::form_partitions() {
     std::ranges::sort(members);
     if (std::ranges::any_of(members, [&](std::size_t i) { return hosts[i].process->partition != members; }))
       merge(members);
-    for (const auto i : members) hosts[i].process->is_quorate = has_quorum(*hosts[i].disk.layout, members);
+    for (const auto i : members) {
+      const auto& layout = *hosts[i].disk.layout;
+      hosts[i].process->is_quorate = has_quorum(layout, members);
+      hosts[i].process->has_seen_all |= layout.nodes.size() != 2 || members.size() == 2;
+    }
   }
 }
 
@@ -305,7 +309,6 @@ void World::observe(Host& host) {
   if (view.daemons == Daemons::running) {
     view.node = process.node;
     // One of two nodes that starts alone runs the addresses, but has no quorum to change anything.
-    process.has_seen_all = process.has_seen_all || disk.layout->nodes.size() != 2 || process.partition.size() == 2;
     view.is_quorate = process.is_quorate && process.has_seen_all;
     view.is_dc = process.partition.front() == host.index;
     for (const auto i : process.partition) {
