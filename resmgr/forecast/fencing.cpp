@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/base/text.hpp"
+#include "common/config/fencing_section.hpp"
 #include "common/message/codes/fencing.hpp"
 #include "common/message/codes/forecast.hpp"
 #include "common/message/codes/takeover.hpp"
@@ -109,13 +110,17 @@ DeviceIds failed_devices(const ClusterState& cluster) {
   return ids;
 }
 
-void arm_watchdogs_of_new_members(cib::Document& document, WallTime now) {
+void arm_watchdogs_of_new_members(cib::Document& document, const config::ClusterConfig* config, WallTime now) {
   auto members = members_of(document);
   std::optional<cib::NodeWatchdog> example;
   for (auto& one : cib::node_watchdogs(document))
     if (members.erase(one.node) > 0 && (!example || one.disk_counts().usable > example->disk_counts().usable))
       example = std::move(one);
   if (!example) return;
+  // A lone node with only unmanaged resources also publishes `paused`. That pause does not apply to a new member.
+  if (example->state == cib::watchdog_state::paused && config != nullptr &&
+      config::fencing_of(*config).paused_until.value_or(now).seconds <= now.seconds)
+    example->state = cib::watchdog_state::armed;
   // A node needs as many disks to arm as to fence. Without them, the scheduler treats it as being in standby.
   const bool can_arm = example->state == cib::watchdog_state::paused || can_write_request(*example);
   StatusWriter writer(document.root(), now);

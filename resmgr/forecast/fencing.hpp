@@ -8,6 +8,10 @@
 #include "resmgr/cib/document.hpp"
 #include "resmgr/scheduler/input/cluster_state.hpp"
 
+namespace relevo::config {
+struct ClusterConfig;
+}
+
 namespace relevo::forecast {
 
 /// The IDs of fence devices.
@@ -23,7 +27,8 @@ using DeviceIds = std::set<std::string>;
 [[nodiscard]] DeviceIds failed_devices(const scheduler::ClusterState& cluster);
 
 /// Gives each member without a watchdog state the one that it would publish. It sees the same disks as the others.
-void arm_watchdogs_of_new_members(cib::Document& document, WallTime now);
+/// `config` is null if cluster.conf is not known.
+void arm_watchdogs_of_new_members(cib::Document& document, const config::ClusterConfig* config, WallTime now);
 
 /// Returns why watchdog fencing of `target` would fail, or an empty message.
 [[nodiscard]] UserMessage watchdog_problem(const cib::Document& document, const std::string& target);

@@ -130,7 +130,7 @@ class Predictor {
     auto description = apply_event(document(), event, conditions_.now, &result_.other_warnings);
     if (!description) return pass(description.error());
     result_.descriptions.push_back(std::move(*description));
-    if (event.kind == EventKind::start) arm_watchdogs_of_new_members(document(), time_);
+    if (event.kind == EventKind::start) arm_watchdogs_of_new_members(document(), conditions_.config.get(), time_);
     if (is_fence) result_.fenced.insert(*node);
     return {};
   }

@@ -247,6 +247,16 @@ TEST_CASE("forecast: a fence needs a majority of the SBD disks") {
   CHECK(check_warnings(readiness).empty() == works);
 }
 
+TEST_CASE("forecast: a returning node needs its SBD disks unless fencing is paused for the cluster") {
+  const bool is_paused = GENERATE(false, true);
+  TestCluster cluster(2, service("a"), with_watchdog);
+  cluster.happen({{EventKind::stop, "n1"}, {EventKind::standby, "n2"}});
+  attributes::set_transient(cluster.document, "2", cib::watchdog_attribute::state, cib::watchdog_state::paused);
+  attributes::set_transient(cluster.document, "2", cib::watchdog_attribute::disks, "1/2");
+  cluster.config->raw["fencing.paused_until"] = std::to_string(today.at.seconds + (is_paused ? 600 : -600));
+  CHECK(nodes_of(cluster.what_if({{EventKind::start, "n1"}})) == (is_paused ? Names{"n1"} : Names{}));
+}
+
 TEST_CASE("forecast: a watchdog resets a node that keeps an unmanaged resource without quorum") {
   TestCluster cluster(3, service("a"), with_watchdog);
   cluster.arm_watchdogs("");
