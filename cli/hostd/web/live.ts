@@ -2,6 +2,7 @@
 // reset: silence is what tells.
 import { giveUpWaiting, keyNow, request } from "./api";
 import type { State } from "./model";
+import { pause } from "./pause";
 import { redraw } from "./redraw";
 import { app, change, comingHost, isStale, SILENCE_MS } from "./store";
 import { hear } from "./words";
@@ -19,8 +20,6 @@ let listener = "";
 
 /** The server speaks every second. Where a silence is expected, it need not be long. */
 const silence = () => (comingHost() ? 1500 : SILENCE_MS);
-
-const pause = (ms: number) => new Promise((done) => setTimeout(done, ms));
 
 /** In a list that has changed a number stands for what had that place before. */
 function withChange(state: State, news: object): State {
@@ -42,7 +41,9 @@ function take(text: string) {
   const news = JSON.parse(data) as Partial<State>;
   const state = name === "change" && app.state ? withChange(app.state, news) : (news as State);
   if (news.said || news.events) hear(state);
-  change({ state, ...(news.now && { ahead: news.now - Date.now() / 1000 }) });
+  if (news.revision) app.next = "";
+  if (news.now) app.ahead = news.now - Date.now() / 1000;
+  change({ state });
 }
 
 /** Ends when the stream does. True when there was one. */
@@ -90,7 +91,7 @@ async function run() {
     // The monotonic clock is needed here. If the time of day were set back, the pause would last that much longer.
     const begun = performance.now();
     tries = (await listen(tryLimit(tries))) ? 0 : tries + 1;
-    await pause(Math.max(0, betweenTries(tries) - (performance.now() - begun)));
+    await pause(begun + betweenTries(tries) - performance.now());
   }
   isRunning = false;
 }

@@ -1,6 +1,7 @@
 // The page starts here.
 import { h, render } from "preact";
 import { call, followOtherTabs, hasKey, refreshRole, stayActive } from "./api";
+import { pause } from "./pause";
 import { Page } from "./views/page";
 import { listenToKeys } from "./keys";
 import { restWhileHidden, startLive } from "./live";
@@ -24,7 +25,7 @@ async function start() {
       return startLive();
     }
     if (app.session === null) return;
-    await new Promise((done) => setTimeout(done, 500));
+    await pause(500);
   }
 }
 

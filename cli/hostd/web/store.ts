@@ -25,6 +25,8 @@ export interface App {
   order: Order | null;
   /** The last change that the server has accepted. */
   applied: Order | null;
+  /** The node to which a change that this page has sent moves its address. A new revision of the state clears it. */
+  next?: string;
   /** What the server says of the values of a form, by field, and the order that the form has sent. */
   faults: { order: Order; fields: Record<string, Said> } | null;
   /** The node on which the cluster shall be started or stopped. */
@@ -80,7 +82,8 @@ export const isStale = () => Math.abs(Date.now() - app.heard) > SILENCE_MS;
 /** The node to which the cluster moves the address that this page comes from. */
 export const comingHost = () => {
   const address = location.hostname.replace(/[[\]]/g, "");
-  return app.state?.resources.find((one) => one.moves_to && one.about.split("/")[0] === address)?.moves_to;
+  // The server announces each move, but a browser discards unread data when the connection is reset.
+  return app.next || app.state?.resources.find((one) => one.moves_to && one.about.split("/")[0] === address)?.moves_to;
 };
 
 export const may = (role: "operating" | "admin") =>

@@ -1,5 +1,6 @@
 // The page's words in the language that was chosen. Both languages have the same keys.
 import type { ComponentChildren } from "preact";
+import { pause } from "./pause";
 import englishDialogs from "./words/dialogs.en.json";
 import englishViews from "./words/en.json";
 import type { Said } from "./model";
@@ -80,7 +81,7 @@ export async function loadSentences() {
       for (const area in areas) for (const name of areas[area]!) sentences.es[`${area}.${name}`] = patterns.shift()!;
       redraw();
     } catch {
-      await new Promise((done) => setTimeout(done, 1000));
+      await pause(1000);
     }
   }
 }

@@ -1,6 +1,7 @@
 // Reads a route of the API, and reads it again when its data may have changed.
 import { useEffect, useRef, useState } from "preact/hooks";
 import { call, type Failure } from "../api";
+import { pause } from "../pause";
 import { app } from "../store";
 
 const RETRY_MS = 2000;
@@ -34,7 +35,7 @@ export function useQuery<T>(path: string, version: unknown): Query<T> {
         set(({ answer }) => ({ answer, failure }));
         if (failure.status === 0 || failure.status === 503) setTimeout(enqueue, RETRY_MS);
       }
-      await new Promise((done) => setTimeout(done, Math.min(RETRY_MS, PAUSE_FACTOR * (performance.now() - began))));
+      await pause(Math.min(RETRY_MS, PAUSE_FACTOR * (performance.now() - began)));
     };
     const enqueue = () => void (previous.current = previous.current.then(read));
     enqueue();

@@ -3,6 +3,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { call, Failure } from "../api";
 import type { Order, Plan, Said } from "../model";
+import { pause } from "../pause";
 import { app, isStale } from "../store";
 import type { Word } from "../words";
 
@@ -28,8 +29,6 @@ interface Details {
 }
 
 const problemOf = ({ id, message }: Failure): Problem => ({ word: problems[id], text: message });
-
-const pause = (ms: number) => new Promise((done) => setTimeout(done, ms));
 
 /** The longest wait that the server allows. */
 const WAIT_S = 600;
@@ -110,6 +109,7 @@ export function useChange(order: Order, isComplete: boolean) {
       setProblem(problemOf(error as Failure));
       return setPhase("password");
     }
+    app.next = (plan.warnings as Said[]).find((one) => one.id === "page_moves")?.values.to as string;
     try {
       const limit = waits ? (WAIT_S + 10) * 1000 : order.do === "fence" ? 150_000 : 65_000;
       const { settled, reason = "" } = await call<{ settled?: boolean; reason?: string }>(waits ? `apply?wait=${WAIT_S}` : "apply", { ...order, digest: plan.digest }, limit);
@@ -119,6 +119,7 @@ export function useChange(order: Order, isComplete: boolean) {
       const failure = error as Failure;
       // A browser repeats a request whose connection was reset, so a conflict can be with the first attempt.
       if (failure.status === 0 || (waits && failure.status === 409)) return findOut();
+      app.next = "";
       setProblem(problemOf(failure));
       if (failure.id === "confirm") return setPhase("password");
       if (failure.status !== 409) return setPhase("refused");
