@@ -51,6 +51,11 @@ def running_on(lab: Lab, unit: str) -> list[str]:
     return [node for node in NODES if is_active(lab, node, unit)]
 
 
+def copies_when_idle(lab: Lab, unit: str) -> list[str]:
+    wait_idle(lab, ACTIVE)
+    return running_on(lab, unit)
+
+
 def has_guard(lab: Lab, node: str, unit: str) -> bool:
     return "zz-relevo-guard" in unit_property(lab, node, unit, "DropInPaths")
 
@@ -135,8 +140,9 @@ def override(lab: Lab) -> None:
             shell(lab, STANDBY, "systemctl stop app")
             shell(lab, ACTIVE, f"relevo resource refresh app node={shell(lab, STANDBY, 'uname -n')}")
         wait_status(lab, "still active on", False)
-        wait_idle(lab, ACTIVE)
-        expect(len(running_on(lab, "app")) == 1, f"one copy runs after {ending}")
+        # After the stop of the copy, the cluster is idle until its node reports that the override has ended.
+        copies = wait_until("the service runs in an idle cluster", lambda: copies_when_idle(lab, "app"))
+        expect(len(copies) == 1, f"one copy runs after {ending}: {copies}")
 
 
 def members(lab: Lab) -> None:
