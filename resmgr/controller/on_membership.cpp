@@ -120,11 +120,11 @@ void Controller::Impl::on(QuorumView&& input, Turn& turn) {
 void Controller::Impl::on(groups::GroupView&& view, Turn& turn) {
   divergence.on_membership_change();
   if (view.group != group_name || sync.was_fenced()) return;
-  membership.set_members(view.members);
+  membership.on_view(view);
   const bool in = std::ranges::find(view.members, membership.me()) != view.members.end();
   for (const auto& departure : view.left)
     if (departure.member != membership.me()) depart(departure, turn);
-  if (!in) return;
+  if (!in || membership.is_outside_group()) return;
   const bool newcomers = !view.joined.empty();
   // A view without new members needs no new round. It can complete the current one, if a silent member has left.
   if (newcomers || (!sync.is_synced() && !sync.round().is_active() && !sync.is_excluded()))

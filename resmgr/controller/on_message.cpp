@@ -33,7 +33,7 @@ UserMessage failure_cause(const executor::OperationResult& result) {
 void Controller::Impl::on(groups::GroupMessage&& input, Turn& turn) {
   if (input.group != group_name || sync.was_fenced()) return;
   const auto whole = assembler.take(input.from, input.payload);
-  if (!whole) return;
+  if (!whole || membership.is_outside_group()) return;
   auto message = decode(*whole);
   if (!message) {
     const bool is_newer = message.error().kind == ErrorKind::unsupported;

@@ -23,7 +23,7 @@ bool MembershipConnection::on_connected(const Connected& input, const Replica& r
     return false;
   }
   is_connected_ = true;
-  is_joined_ = has_sent_hello_ = false;
+  is_joined_ = has_sent_hello_ = is_outside_group_ = false;
   self_ = input.local;
   client_ = input.client;
   name_ = replica.name_of(self_);
@@ -37,6 +37,11 @@ void MembershipConnection::on_lost() {
   members_.clear();
 }
 
+void MembershipConnection::on_view(const groups::GroupView& view) {
+  members_ = view.members;
+  if (std::ranges::contains(view.joined, me())) is_outside_group_ = false;
+}
+
 void MembershipConnection::join_when_ready(bool is_executor_idle, Turn& turn) {
   if (!is_connected_ || is_joined_ || turn.now < earliest_join_) return;
   // Quick probes end before the join, so the DC plans with their results. Slow ones must not delay it.
@@ -47,7 +52,7 @@ void MembershipConnection::join_when_ready(bool is_executor_idle, Turn& turn) {
 }
 
 void MembershipConnection::leave_and_rejoin_later(Turn& turn) {
-  turn.out.leave = true;
+  turn.out.leave = is_outside_group_ = true;
   is_joined_ = has_sent_hello_ = false;
   earliest_join_ = turn.now + rejoin_delay_;
   rejoin_delay_ = std::min<Duration>(2 * rejoin_delay_, longest_rejoin_delay);

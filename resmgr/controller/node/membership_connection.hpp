@@ -24,8 +24,8 @@ class MembershipConnection {
   [[nodiscard]] bool on_connected(const Connected& input, const Replica& replica, Turn& turn);
   /// Records that the connection has closed, which also removes this process from the group.
   void on_lost();
-  /// Records the members of a new group view.
-  void set_members(const std::vector<groups::Member>& members) { members_ = members; }
+  /// Records a new group view.
+  void on_view(const groups::GroupView& view);
   /// Records that this process has sent its history in a Hello.
   void on_hello_sent() { has_sent_hello_ = true; }
   /// Records a successful sync, which resets the delay of leave_and_rejoin_later().
@@ -46,6 +46,9 @@ class MembershipConnection {
   [[nodiscard]] bool was_lost() const { return was_lost_; }
   /// Returns whether this process has asked to join the group and has not left it since.
   [[nodiscard]] bool is_joined() const { return is_joined_; }
+  /// Returns whether this process has called leave_and_rejoin_later(), and has not yet seen its next join.
+  /// Whatever it reads in that time was delivered before it left, and it can no longer answer.
+  [[nodiscard]] bool is_outside_group() const { return is_outside_group_; }
   /// Returns whether this process has sent a Hello since it joined. From then on it must multicast each local result,
   /// because that Hello does not contain it.
   [[nodiscard]] bool has_sent_hello() const { return has_sent_hello_; }
@@ -66,6 +69,7 @@ class MembershipConnection {
   bool was_lost_ = false;
   bool is_joined_ = false;
   bool has_sent_hello_ = false;
+  bool is_outside_group_ = false;
   NodeId self_;
   std::uint32_t client_ = 0;
   std::string name_;

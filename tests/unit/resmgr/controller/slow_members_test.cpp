@@ -131,6 +131,29 @@ TEST_CASE("a slow member exits if it learns of its fence before its own Resync")
   CHECK(cluster.nodes[1].exited);
 }
 
+TEST_CASE("a slow member starts nothing from its unread messages after it has left the group") {
+  const auto seed = GENERATE(range(1U, 41U));
+  CAPTURE(seed);
+  std::mt19937 random(seed);
+  TestCluster cluster(2 + (seed % 2), {{"stonith-enabled", "false"}});
+  int starts_outside_group = 0;
+  cluster.adjust_result = [&](std::uint32_t id, const executor::OperationResult& result) {
+    if (result.operation.task == "start" && !cluster.nodes[id].in_group) ++starts_outside_group;
+  };
+  rejoin_slowly(cluster, 1500ms);
+  for (const auto end = cluster.now + 20s; cluster.now < end; cluster.pass(100ms))
+    if (random() % 10 == 0) cluster.nodes[1].lag = std::chrono::milliseconds(1100 + (random() % 3000));
+  CHECK(starts_outside_group == 0);
+
+  end_lags(cluster);
+  cluster.pass(1min);
+  TestCluster::Partition all;
+  for (const auto& [id, node] : cluster.nodes) all.push_back(id);
+  cluster.connect({all});
+  cluster.pass(5s);
+  CHECK(cluster.holders("S1") == "n1");
+}
+
 TEST_CASE("after any delays in a sync, no fence begins once the members respond again") {
   const auto seed = GENERATE(range(1U, 101U));
   CAPTURE(seed);
