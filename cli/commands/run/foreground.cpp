@@ -15,6 +15,7 @@
 #include "cli/session/address_conflicts.hpp"
 #include "cli/supervisor/stop.hpp"
 #include "cli/support/exit_codes.hpp"
+#include "cli/support/process.hpp"
 #include "common/io/file.hpp"
 #include "common/log/log.hpp"
 #include "common/message/codes/run.hpp"
