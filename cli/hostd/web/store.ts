@@ -25,7 +25,7 @@ export interface App {
   order: Order | null;
   /** The last change that the server has accepted. */
   applied: Order | null;
-  /** The node to which a change that this page has sent moves its address. A new revision of the state clears it. */
+  /** The node to which a change that this page has sent moves its address. A new revision, a refusal or a new preview clears it. */
   next?: string;
   /** What the server says of the values of a form, by field, and the order that the form has sent. */
   faults: { order: Order; fields: Record<string, Said> } | null;

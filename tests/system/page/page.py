@@ -75,6 +75,12 @@ def changes_from_the_page(lab, browser):
     expect(changes(lab) == before, "5: looked at and cancelled: the configuration is as it was")
     browser.click(f"[data-node='{holder}.example.com'] button")
     browser.wait_text("VIP", "dialog .actions")
+    browser.run("""{ const send = window.fetch;
+      window.fetch = (path, options) => path.endsWith('/apply') ? (window.fetch = send, Promise.reject(new TypeError())) : send(path, options); } 0""")
+    browser.click("dialog footer .main")
+    browser.wait_text("may not have been applied", "dialog")
+    browser.wait("the new preview", "document.querySelector('dialog footer .main')?.disabled === false")
+    expect("is moving" not in browser.run("document.getElementById('main').innerText"), "after a lost request, the web UI announces no move")
     browser.run("""window.told = ''; new MutationObserver(() => window.told += document.getElementById('main').innerText)
       .observe(document.getElementById('main'), {childList: true, subtree: true}); 0""")
     browser.click("dialog footer .main")

@@ -93,6 +93,7 @@ export function useChange(order: Order, isComplete: boolean) {
     if (own !== turn.current) return;
     setProblem({ word: waits ? "problem.not_switched" : "problem.no_answer", text: "" });
     await ask((made) => {
+      app.next = "";
       if (made.in_force) setProblem(null);
       return made.in_force ? "in_force" : "ready";
     });
