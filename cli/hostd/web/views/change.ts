@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { call, Failure } from "../api";
 import type { Order, Plan, Said } from "../model";
 import { pause } from "../pause";
-import { app, isStale } from "../store";
+import { app, change, isStale } from "../store";
 import type { Word } from "../words";
 
 export type Phase = "choosing" | "planning" | "ready" | "password" | "sending" | "unknown" | "sent" | "in_force" | "refused" | "failed";
@@ -93,7 +93,7 @@ export function useChange(order: Order, isComplete: boolean) {
     if (own !== turn.current) return;
     setProblem({ word: waits ? "problem.not_switched" : "problem.no_answer", text: "" });
     await ask((made) => {
-      app.next = "";
+      change({ next: "" });
       if (made.in_force) setProblem(null);
       return made.in_force ? "in_force" : "ready";
     });
@@ -120,7 +120,7 @@ export function useChange(order: Order, isComplete: boolean) {
       const failure = error as Failure;
       // A browser repeats a request whose connection was reset, so a conflict can be with the first attempt.
       if (failure.status === 0 || (waits && failure.status === 409)) return findOut();
-      app.next = "";
+      change({ next: "" });
       setProblem(problemOf(failure));
       if (failure.id === "confirm") return setPhase("password");
       if (failure.status !== 409) return setPhase("refused");
