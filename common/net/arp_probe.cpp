@@ -13,6 +13,7 @@
 #include <array>
 #include <cerrno>
 
+#include "common/base/mac.hpp"
 #include "common/message/codes/net.hpp"
 #include "common/net/netlink.hpp"
 
@@ -43,10 +44,6 @@ struct PacketSocket {
 tl::unexpected<Error> arp_probe_error(int error, const Link& link, const Address& ip) {
   return fail(error == EPERM ? ErrorKind::permission : ErrorKind::failed,
               msg::net::arp_probe_failed(ip_text(ip), link.name, errno_text(error)));
-}
-
-std::string mac_text(const std::array<std::uint8_t, mac_size>& mac) {
-  return fmt::format("{:02x}:{:02x}:{:02x}:{:02x}:{:02x}:{:02x}", mac[0], mac[1], mac[2], mac[3], mac[4], mac[5]);
 }
 
 }  // namespace

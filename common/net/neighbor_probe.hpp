@@ -2,18 +2,16 @@
 #pragma once
 
 #include <array>
-#include <cstdint>
 #include <optional>
 #include <vector>
 
 #include "common/base/address.hpp"
+#include "common/base/mac.hpp"
 #include "common/base/result.hpp"
 #include "common/io/fd.hpp"
 #include "common/net/links.hpp"
 
 namespace relevo::net {
-
-using Mac = std::array<std::uint8_t, 6>;
 
 /// A reply to a probe, or an announcement.
 struct NeighborAnswer {

@@ -38,20 +38,23 @@ bool needs_duplicate_detection(const executor::Operation& op) {
 }  // namespace
 
 AddressTakeovers::AddressTakeovers(io::Loop& loop, std::string node, std::string lease_dir, Duration lease,
-                                   AddressAnnouncer& announcer, FailResource fail_resource)
+                                   AddressAnnouncer& announcer, FailResource fail_resource,
+                                   std::function<void()> on_freed)
     : loop_(loop),
       node_(std::move(node)),
       lease_dir_(std::move(lease_dir)),
       lease_(lease),
       announcer_(announcer),
       fail_resource_(std::move(fail_resource)),
+      leftovers_(loop, lease_dir_, std::move(on_freed)),
       task_timer_(loop),
       probe_timer_(loop) {}
 
 void AddressTakeovers::observe(const controller::Output& output, const cib::Document& cib) {
   extension_ = std::chrono::ceil<std::chrono::seconds>(output.lease_extension);
   if (!std::exchange(may_renew_, output.may_renew_leases) && may_renew_ && !tasks_.empty()) schedule(loop_.now());
-  holders_.observe(cib, loop_.now());
+  if (const auto lost = holders_.observe(cib, loop_.now()))
+    leftovers_.on_loss(loop_.now() + lease_ + extension_ + (is_foreground_ ? short_margin : long_margin), *lost, cib);
 }
 
 bool AddressTakeovers::on_operation(const executor::Operation& operation, const cib::Document& cib) {
@@ -61,8 +64,11 @@ bool AddressTakeovers::on_operation(const executor::Operation& operation, const 
     tasks_.erase(resource);
     probed_.erase(resource);
   }
-  if (!is_address_start(operation) || !needs_duplicate_detection(operation)) return false;
-  if (!detects_duplicates_) return true;
+  if (!is_address_start(operation)) return false;
+  // The cluster probes a node that has returned, and then knows its addresses.
+  if (holders_.is_any_lost()) leftovers_.on_start(operation);
+  if (!needs_duplicate_detection(operation)) return false;
+  if (is_foreground_) return true;
   const auto holder = holders_.take(cib, resource, node_, loop_.now(), loop_.wall());
   if (holder == takeover::PreviousHolder::none) return false;
   untested_starts_[resource] = holder;

@@ -1,4 +1,4 @@
-// Completes the start of a virtual IP once the host of the previous holder cannot have the address any more.
+// Handles the time around the start of a virtual IP in which the host of the previous holder may still have it.
 #pragma once
 
 #include <functional>
@@ -11,21 +11,24 @@
 #include "common/net/duplicate_probe.hpp"
 #include "resmgr/controller/types.hpp"
 #include "resmgr/daemon/address_announcer.hpp"
+#include "resmgr/daemon/leftover_watch.hpp"
 #include "resmgr/takeover/previous_holders.hpp"
 
 namespace relevo::resmgr {
 
 /// The host of a killed node answers for its addresses until their lifetimes end.
 ///
-/// A client that asks meanwhile can learn the old MAC address, so each address is announced again afterwards. The
-/// kernel would also take the old copy of an IPv6 address for a duplicate, so a takeover tests for one afterwards.
+/// A start waits for that, but the probes cannot reach a host that is paused or cut off. A client can then learn the
+/// old MAC address, so each address is announced again afterwards. The kernel's duplicate detection would delay an IPv6
+/// address by a second, so a takeover tests for a duplicate afterwards.
 class AddressTakeovers {
  public:
   using FailResource = std::function<void(const std::string& resource, const UserMessage& reason)>;
 
   /// `lease_dir` is the directory of IPaddr2's lease records, and `lease` is the length without an extension.
+  /// `on_freed` is called when is_held() may have changed to false.
   AddressTakeovers(io::Loop& loop, std::string node, std::string lease_dir, Duration lease, AddressAnnouncer& announcer,
-                   FailResource fail_resource);
+                   FailResource fail_resource, std::function<void()> on_freed);
 
   /// Call it after each step of the controller, and before that step's operations.
   void observe(const controller::Output& output, const cib::Document& cib);
@@ -33,8 +36,10 @@ class AddressTakeovers {
   [[nodiscard]] bool on_operation(const executor::Operation& operation, const cib::Document& cib);
   /// Call it with each result of the executor.
   void on_result(const executor::OperationResult& result);
-  /// Starts every address without duplicate detection, because another process watches for duplicates.
-  void skip_duplicate_detection() { detects_duplicates_ = false; }
+  /// Returns whether the start of the resource must wait, because a lost node may still have its address.
+  [[nodiscard]] bool is_held(const std::string& resource) const { return leftovers_.is_held(resource); }
+  /// Selects the behavior for `relevo run`, which has shorter lifetimes and watches for duplicates itself.
+  void use_foreground_mode() { is_foreground_ = true; }
 
  private:
   /// What remains to be done for one address.
@@ -54,8 +59,9 @@ class AddressTakeovers {
   AddressAnnouncer& announcer_;
   FailResource fail_resource_;
   bool may_renew_ = false;
-  bool detects_duplicates_ = true;
+  bool is_foreground_ = false;
   takeover::PreviousHolders holders_;
+  LeftoverWatch leftovers_;
   // All maps are by resource.
   std::map<std::string, takeover::PreviousHolder> untested_starts_;
   std::map<std::string, Tasks> tasks_;

@@ -353,8 +353,9 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   claims_ = std::make_unique<AddressAnnouncer>(loop_, runner_->state_folder());
   takeovers_ = std::make_unique<AddressTakeovers>(
       loop_, node_name, runner_->state_folder(), options.lease, *claims_,
-      [this](const std::string& resource, const UserMessage& reason) { runner_->observe(resource, model::ocf_error, reason); });
-  if (is_foreground_mode()) takeovers_->skip_duplicate_detection();
+      [this](const std::string& resource, const UserMessage& reason) { runner_->observe(resource, model::ocf_error, reason); },
+      [this] { resume_waiting_runs(); });
+  if (is_foreground_mode()) takeovers_->use_foreground_mode();
   route_watch_ = std::make_unique<RouteWatch>(loop_, native_ipaddr2(), runner_->state_folder());
   make_lease_keeper();
 }
@@ -439,6 +440,11 @@ void Daemon::write_down(const controller::Output& output) {
 void Daemon::on_actives_written() {
   if (ending_) return;
   stall_cleanup_.on_disk_answered(node_name_);
+  resume_waiting_runs();
+}
+
+void Daemon::resume_waiting_runs() {
+  if (ending_) return;
   // The controller steps first. After a pause of this process, it must get the chance to cancel the waiting starts.
   tick();
   if (runner_ && !ending_) runner_->check_conditions();
@@ -460,6 +466,7 @@ RunConditions Daemon::run_conditions() {
       .is_being_recorded = [this, needs_record = !is_foreground_mode()](const std::string& resource) {
         return needs_record && actives_.is_being_added(resource);
       },
+      .is_address_held = [this](const std::string& resource) { return takeovers_->is_held(resource); },
       // The DC gives up on an operation after its timeout plus cluster-delay, and a start must have ended by then.
       .longest_record_wait = [this] { return cib::duration_option(controller_.document(), "cluster-delay") / 2; },
       .on_record_timeout = [this](const std::string& resource) { stall_cleanup_.add(resource); }};

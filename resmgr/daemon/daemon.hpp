@@ -97,6 +97,7 @@ class Daemon {
   void remember(const controller::ActiveChanges& changes);
   void on_actives_written();
   void confirm_records();
+  void resume_waiting_runs();
   [[nodiscard]] RunConditions run_conditions();
   void update_waiting_starts(const controller::Output& output);
   void make_executor(const std::string& node_name, const std::string& node_id);

@@ -36,24 +36,32 @@ void WaitingRuns::advance(executor::RunToken token) {
   auto& run = found->second;
   const auto& resource = run.spawn.resource;
   if (run.stage == Stage::killed_agent && conditions_.has_killed_processes(resource)) return;
-  const bool needs_record = run.spawn.task == "start" && conditions_.is_being_recorded(resource);
-  if (!needs_record) {
+  const bool is_start = run.spawn.task == "start";
+  if (is_start && conditions_.is_being_recorded(resource)) {
+    if (run.stage != Stage::record) enter(run, Stage::record, conditions_.longest_record_wait());
+  } else if (is_start && conditions_.is_address_held(resource)) {
+    enter(run, Stage::address, Duration::max());
+  } else {
     enter(run, Stage::files, Duration::max());
     on_ready_(run.spawn);
-  } else if (run.stage != Stage::record) {
-    enter(run, Stage::record, conditions_.longest_record_wait());
   }
 }
 
-/// The wait for the record does not shorten the timeout, or a start would be killed for a stall that has ended.
+/// The waits for the record and the address do not shorten the timeout, or a start would be killed for a delay that has
+/// ended. The wait for the address has no timeout, because it always ends, and a failed start would ban this node.
 void WaitingRuns::enter(Run& run, Stage stage, Duration limit) {
   using std::chrono::milliseconds;
   const auto now = loop_.now();
   const auto waited = std::chrono::duration_cast<milliseconds>(now - std::exchange(run.stage_began, now));
-  const bool is_charged = std::exchange(run.stage, stage) != Stage::record;
+  const auto previous = std::exchange(run.stage, stage);
+  const bool is_charged = previous != Stage::record && previous != Stage::address;
   auto& timeout = run.spawn.timeout;
   if (timeout <= milliseconds(0)) return;  // The run has no timeout.
   if (is_charged) timeout = std::max(timeout - waited, milliseconds(1));
+  if (stage == Stage::address) {
+    run.deadline = Instant::max();
+    return run.timer.cancel();
+  }
   run.deadline = now + std::min<Duration>(timeout, limit);
   run.timer.at(run.deadline, [this, token = run.spawn.token] { time_out(token); });
 }

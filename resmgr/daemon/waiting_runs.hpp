@@ -16,7 +16,8 @@ namespace relevo::resmgr {
 /// A run waits for these things, in this order:
 /// 1. The processes of the resource's killed agents are gone.
 /// 2. For a start, the resource is in the list of active resources on the disk.
-/// 3. The agent's files have been read.
+/// 3. For a start of a virtual IP, the host of a lost node no longer has the address.
+/// 4. The agent's files have been read.
 ///
 /// A run that times out or is dropped while it waits is never started afterward.
 class WaitingRuns {
@@ -41,7 +42,7 @@ class WaitingRuns {
   [[nodiscard]] bool is_start_blocked(const std::string& resource) const;
 
  private:
-  enum class Stage : std::uint8_t { killed_agent, record, files };
+  enum class Stage : std::uint8_t { killed_agent, record, address, files };
   struct Run {
     executor::Spawn spawn;
     Instant added, stage_began;

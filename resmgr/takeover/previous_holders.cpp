@@ -1,6 +1,7 @@
-// A wrong answer is harmless: it only decides whether a duplicate address is looked for before or after the start.
+// A wrong answer of take() is harmless: it only decides whether a duplicate is looked for before or after the start.
 #include "resmgr/takeover/previous_holders.hpp"
 
+#include <algorithm>
 #include <cstdlib>
 
 #include "common/xml/tree.hpp"
@@ -22,21 +23,33 @@ bool is_recent(const op_history::Entry& entry, WallTime now, std::chrono::second
 
 }  // namespace
 
-void PreviousHolders::observe(const cib::Document& cib, Instant now) {
+std::optional<std::vector<std::string>> PreviousHolders::observe(const cib::Document& cib, Instant now) {
+  std::vector<std::string> addresses;
+  bool has_loss = false;
   for (const auto state : cib.section("status").children("node_state")) {
     const auto id = xml::attribute_or(state, "id");
     const auto known = absent_nodes_.find(id);
-    if (const auto membership = cib::read_membership(state); membership.is_member && membership.has_controller) {
+    const auto membership = cib::read_membership(state);
+    if (membership.is_member && membership.has_controller) {
       if (known != absent_nodes_.end()) absent_nodes_.erase(known);
       continue;
     }
     if (known != absent_nodes_.end()) continue;
-    absent_nodes_.emplace(id);
+    bool is_lost = membership.is_expected;
     std::erase_if(lost_at_, [&](const auto& one) { return now - one.second > loss_period; });
     for (const auto history : op_history::NodeHistory(state).resources())
-      if (xml::attribute_or(history.element(), "type") == "IPaddr2" && op_history::may_be_active(history))
-        lost_at_.insert_or_assign(std::string(history.id()), now);
+      if (xml::attribute_or(history.element(), "type") == "IPaddr2" && op_history::may_be_active(history)) {
+        lost_at_.insert_or_assign(addresses.emplace_back(history.id()), now);
+        is_lost = true;
+      }
+    absent_nodes_.emplace(id, is_lost);
+    has_loss = has_loss || is_lost;
   }
+  return has_loss ? std::optional(std::move(addresses)) : std::nullopt;
+}
+
+bool PreviousHolders::is_any_lost() const {
+  return std::ranges::any_of(absent_nodes_, [](const auto& node) { return node.second; });
 }
 
 PreviousHolder PreviousHolders::take(const cib::Document& cib, const std::string& resource, const std::string& node,

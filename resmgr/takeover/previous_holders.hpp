@@ -3,8 +3,9 @@
 
 #include <cstdint>
 #include <map>
-#include <set>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "common/base/time.hpp"
 #include "resmgr/cib/document.hpp"
@@ -22,14 +23,17 @@ enum class PreviousHolder : std::uint8_t {
 class PreviousHolders {
  public:
   /// Call it after each change of the CIB. It reads the history of a node only when that node has left.
-  void observe(const cib::Document& cib, Instant now);
+  /// If a node has just been lost, it returns the addresses that the CIB shows there.
+  std::optional<std::vector<std::string>> observe(const cib::Document& cib, Instant now);
+  /// Returns whether a node has been lost and has not returned.
+  [[nodiscard]] bool is_any_lost() const;
   /// Returns the previous holder for a start on `node`. A lost holder counts for one start only.
   [[nodiscard]] PreviousHolder take(const cib::Document& cib, const std::string& resource, const std::string& node,
                                     Instant now, WallTime wall);
 
  private:
-  std::set<std::string, std::less<>> absent_nodes_;
-  std::map<std::string, Instant, std::less<>> lost_at_;  ///< by resource
+  std::map<std::string, bool, std::less<>> absent_nodes_;  ///< by ID: whether the node was lost
+  std::map<std::string, Instant, std::less<>> lost_at_;    ///< by resource
 };
 
 }  // namespace relevo::takeover

@@ -97,7 +97,7 @@ void AddressWatch::find_links() {
   if (!host.links() || !host.addresses()) return;
   own_macs_.clear();
   for (const auto& link : *host.links())
-    if (net::Mac mac{}; link.mac.size() == mac.size()) {
+    if (Mac mac{}; link.mac.size() == mac.size()) {
       std::ranges::copy(link.mac, mac.begin());
       own_macs_.insert(mac);
     }

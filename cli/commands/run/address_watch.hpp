@@ -49,7 +49,7 @@ class AddressWatch {
   run_file::Holdings holdings_;
   std::array<run_file::VersionPtr, 2> versions_;  ///< from which `addresses_` is derived
   std::map<Address, VirtualIp> addresses_;
-  std::set<net::Mac> own_macs_;
+  std::set<Mac> own_macs_;
   net::NeighborProber prober_;
   io::Fd address_changes_;
   Instant deadline_, links_due_;

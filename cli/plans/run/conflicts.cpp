@@ -1,8 +1,6 @@
 // A rival is known only by its MAC address. It counts as a listed host if it also answers for that host's address.
 #include "cli/plans/run/conflicts.hpp"
 
-#include <fmt/ranges.h>
-
 #include <algorithm>
 
 #include "common/message/codes/run.hpp"
@@ -25,8 +23,6 @@ bool precedes(const Holdings& holdings, const ListedHost* rival) {
   const auto self = std::ranges::find_if(holdings.hosts, &ListedHost::is_self);
   return rival != nullptr && self != holdings.hosts.end() && self->addresses < rival->addresses;
 }
-
-std::string mac_text(const Mac& mac) { return fmt::format("{:02x}", fmt::join(mac, ":")); }
 
 }  // namespace
 

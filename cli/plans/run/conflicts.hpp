@@ -1,7 +1,7 @@
 // Decides which virtual IPs this node must not run because a host outside its partition holds them. The rules are:
 //
 // 1. A node does not start an address while such a host answers probes for it. This rule is suspended for a few seconds
-//    after the partition has held the address, because a killed holder keeps its address until the lease expires.
+//    after the partition has held the address, because lease::Leftovers then delays the start for a killed holder.
 // 2. A holder releases the address only if its file lists that host, and the host has answered for longer than a lease.
 // 3. The holder with the higher node address releases it first. The other holder releases it only if the conflict
 //    continues, which happens when it is missing from the first holder's file.
@@ -9,8 +9,6 @@
 //    announces the address.
 #pragma once
 
-#include <array>
-#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
@@ -19,12 +17,11 @@
 
 #include "cli/plans/run/agreement.hpp"
 #include "common/base/address.hpp"
+#include "common/base/mac.hpp"
 #include "common/base/note.hpp"
 #include "common/base/time.hpp"
 
 namespace relevo::cli::run_file {
-
-using Mac = std::array<std::uint8_t, 6>;
 
 /// A node that the file lists.
 struct ListedHost {

@@ -15,7 +15,7 @@ using Action = core::Decision::Action;
 
 constexpr Duration tick_time = 100ms;
 
-core::Mac mac_of(const Host& host) { return {2, 0, 0, 0, 0, static_cast<std::uint8_t>(host.index)}; }
+Mac mac_of(const Host& host) { return {2, 0, 0, 0, 0, static_cast<std::uint8_t>(host.index)}; }
 
 bool has_address(const Host& host, const Address& ip) {
   return host.leftovers.contains(ip) || (host.process && host.process->running.contains(ip));

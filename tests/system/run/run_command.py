@@ -109,7 +109,7 @@ def failover() -> None:
             expect(address.longest_overlap() == 0, "a failed check, a stop and a failback cause no overlap")
             first.stop(signal.SIGKILL)
             lab.wait_owner("nodo2")
-            print(f"     the overlap after the kill took {address.longest_overlap():.1f} s")
+            expect(address.longest_overlap() == 0, "a killed container causes no overlap")
         first.start()
         lab.wait_owner("nodo1")
         first.stop(signal.SIGKILL)

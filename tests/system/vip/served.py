@@ -12,7 +12,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 from lab_cloud import FLOATING_IP, FOREIGN, RESERVED_IP
-from labkit import RELEVO, VIP, Lab, expect, main, run, wait_until
+from labkit import RELEVO, VIP, Lab, Ownership, expect, main, run, wait_until
 from routed import expect_no_failure, quick_start, shell, status
 
 VIP6 = "fd00::100"
@@ -39,18 +39,20 @@ def killed_holder() -> None:
         wait_until("the addresses have a long lifetime", lambda: len(re.findall(r"valid_lft [78]sec", ip(lab, "nodo1", "address"))) == 2)
         lab.kill_supervisors("nodo1")
         pids = [lab.pid_of("nodo1", "IPaddr2", "--lease-guard"), lab.pid_of("nodo1", "relevo-resmgrd"), lab.pid_of("nodo1", "relevo-membershipd")]
-        for pid in [one for one in pids if one]:
-            with contextlib.suppress(ProcessLookupError):
-                os.kill(pid, signal.SIGKILL)
-        wait_until("nodo2 has both addresses", lambda: has_ipv6(lab, "nodo2") and "nodo2" in lab.owners())
-        print(f"     nodo1 {'still has' if has_ipv6(lab, 'nodo1') else 'has lost'} the IPv6 address")
+        with Ownership(lab) as ownership:
+            for pid in [one for one in pids if one]:
+                with contextlib.suppress(ProcessLookupError):
+                    os.kill(pid, signal.SIGKILL)
+            wait_until("nodo2 has the IPv6 address", lambda: has_ipv6(lab, "nodo2"))
+            expect(not has_ipv6(lab, "nodo1"), "the IPv6 address starts only after it has expired on the killed node")
+            lab.wait_owner("nodo2")
+            expect(ownership.longest_overlap() == 0, "the IPv4 address starts only after it has expired on the killed node")
         time.sleep(1.5)  # The announcements of the start end.
         for address in (VIP, VIP6):
             ip(lab, "client", f"neigh replace {address} dev eth0 lladdr {lab.mac('nodo1')} nud stale")
         # The client sends nothing, so only an announcement can correct its entries.
         wait_until("the client learns the new MAC address", lambda: all(lab.mac("nodo2") in ip(lab, "client", f"neigh show to {a}") for a in (VIP, VIP6)))
-        wait_until("the old addresses expire", lambda: not has_ipv6(lab, "nodo1") and lab.owners() == ["nodo2"])
-        time.sleep(5)  # The test for a duplicate ends.
+        time.sleep(7)  # The test for a duplicate ends.
         expect(has_ipv6(lab, "nodo2"), "nodo2 keeps the address")
         expect_no_failure(lab, "nodo2")
 

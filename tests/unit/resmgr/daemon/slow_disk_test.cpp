@@ -63,6 +63,7 @@ struct Runner {
     result.ocf_folders = {folder.path};
     result.conditions.has_killed_processes = [this](const std::string& id) { return has_killed && id == "db"; };
     result.conditions.is_being_recorded = [this](const std::string& id) { return is_stalled && id == "db"; };
+    result.conditions.is_address_held = [this](const std::string& id) { return is_held && id == "db"; };
     result.conditions.longest_record_wait = [this] { return longest_wait; };
     result.conditions.on_record_timeout = [this](const std::string& id) { timed_out.push_back(id); };
     return result;
@@ -72,9 +73,9 @@ struct Runner {
     REQUIRE(run_until(loop, [&] { return results.size() >= count; }));
   }
 
-  /// Ends both faults, and returns the calls of the agent once the runner is idle.
+  /// Ends all faults, and returns the calls of the agent once the runner is idle.
   std::string repair() {
-    has_killed = is_stalled = false;
+    has_killed = is_stalled = is_held = false;
     runner.check_conditions();
     REQUIRE(run_until(loop, [&] { return runner.busy() == 0; }));
     run_for(loop, 50ms);
@@ -83,7 +84,7 @@ struct Runner {
 
   Folder folder;
   io::Loop loop;
-  bool has_killed = false, is_stalled = false;
+  bool has_killed = false, is_stalled = false, is_held = false;
   Duration longest_wait = 30s;
   std::vector<std::string> timed_out;
   std::vector<executor::OperationResult> results;
@@ -112,6 +113,17 @@ TEST_CASE("slow disk: a start that outlasts its timeout or the DC's patience fai
   CHECK(test.results[0].exit_reason.is(msg::resmgrd::start_not_recorded));
   CHECK(test.timed_out == std::vector<std::string>{"db"});
   CHECK(test.repair().empty());
+}
+
+TEST_CASE("a start waits for a lost node's address beyond its timeout, unless a stop follows", "[restart]") {
+  Runner test;
+  test.is_held = true;
+  test.runner.execute(operation("db", "start", 1000ms));
+  run_for(test.loop, 1100ms);
+  CHECK(test.results.empty());
+  const bool is_stopped = GENERATE(false, true);
+  if (is_stopped) test.runner.execute(operation("db", "stop"));
+  CHECK(test.repair() == (is_stopped ? "stop db\n" : "start db\n"));
 }
 
 TEST_CASE("slow disk: a stop overtakes a waiting start and its repetition", "[restart]") {

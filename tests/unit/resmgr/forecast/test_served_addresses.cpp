@@ -119,14 +119,16 @@ TEST_CASE("a start is a takeover only just after another node has held the addre
     return holders.take(cluster.document, "ip", node, now + std::chrono::seconds(seconds_later),
                         {served_time.at.seconds + seconds_later});
   };
-  holders.observe(cluster.document, now);
+  CHECK(!holders.observe(cluster.document, now));
+  CHECK(!holders.is_any_lost());
   CHECK(take("n2") == none);
   SECTION("the holder is lost, and a fence erases its history") {
     REQUIRE(inject_node_event(cluster.document, "n1", NodeEvent::fail, served_time.at));
-    holders.observe(cluster.document, now);
+    CHECK(holders.observe(cluster.document, now) == std::vector<std::string>{"ip"});
     attributes::node_state(cluster.document, "1").remove_child("lrm");
     CHECK(take("n2", 60) == lost);
-    holders.observe(cluster.document, now);
+    CHECK(!holders.observe(cluster.document, now));
+    CHECK(holders.is_any_lost());
     CHECK(take("n2", 60) == none);
   }
   SECTION("the holder stops the address") {

@@ -1,0 +1,82 @@
+// Probes in rounds. Only the first probes of an address go to all hosts, and the later ones go to its holder.
+#include "resmgr/lease/leftovers.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/message/codes/resmgrd.hpp"
+
+namespace relevo::lease {
+namespace {
+
+constexpr Duration probe_interval = 20ms;
+/// Rule 1.
+constexpr unsigned silent_probes = 3;
+/// The answers of a round must fit into the buffer of a socket.
+constexpr std::size_t probes_per_round = 128;
+
+}  // namespace
+
+void Leftovers::on_loss(Instant expiry) {
+  expiry_ = std::max(expiry_.value_or(expiry), expiry);
+  is_reported_ = false;
+  // Rule 3.
+  std::erase_if(watches_, [](const auto& entry) { return entry.second.is_free; });
+  for (auto& [target, watch] : watches_) watch = {.holder = std::nullopt, .has_start = watch.has_start};
+}
+
+void Leftovers::watch(const Target& target, bool has_start) {
+  if (is_active()) watches_[target].has_start |= has_start;
+}
+
+void Leftovers::on_answer(const Target& target, const Mac& sender) {
+  const auto found = watches_.find(target);
+  if (found == watches_.end()) return;
+  found->second.holder = found->second.holder.value_or(sender);
+  found->second.unanswered = 0;
+}
+
+Leftovers::Output Leftovers::step(Instant now) {
+  Output out;
+  if (expiry_ && now >= *expiry_) expire(out);
+  if (now < next_round_) return out;
+  for (auto& [target, watch] : watches_) {
+    if (watch.is_free) continue;
+    if (watch.unanswered >= silent_probes) {
+      watch.is_free = out.has_freed = true;
+      continue;
+    }
+    if (out.probes.size() == probes_per_round) continue;
+    if (watch.has_start && watch.holder && watch.unanswered == 0 && !std::exchange(is_reported_, true))
+      out.notes.push_back(
+          {Level::notice, msg::resmgrd::awaiting_leftover(ip_text(target.ip), mac_text(*watch.holder))});
+    ++watch.unanswered;
+    out.probes.push_back({target, watch.holder});
+  }
+  if (!out.probes.empty()) next_round_ = now + probe_interval;
+  return out;
+}
+
+/// Rule 2.
+void Leftovers::expire(Output& out) {
+  expiry_.reset();
+  for (const auto& [target, watch] : std::exchange(watches_, {})) {
+    if (watch.is_free) continue;
+    out.has_freed = true;
+    if (watch.has_start && watch.holder && out.notes.empty())
+      out.notes.push_back(
+          {Level::warning, msg::resmgrd::leftover_remains(ip_text(target.ip), mac_text(*watch.holder))});
+  }
+}
+
+bool Leftovers::is_held(const Target& target) const {
+  const auto found = watches_.find(target);
+  return found != watches_.end() && !found->second.is_free;
+}
+
+std::optional<Instant> Leftovers::next_deadline() const {
+  const bool is_probing = std::ranges::any_of(watches_, [](const auto& entry) { return !entry.second.is_free; });
+  return is_probing && expiry_ ? std::min(next_round_, *expiry_) : expiry_;
+}
+
+}  // namespace relevo::lease
