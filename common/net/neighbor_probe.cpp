@@ -49,6 +49,9 @@ io::Fd open_filtered(std::uint16_t protocol, std::span<const sock_filter> filter
   if (!socket.valid() || ::setsockopt(socket.get(), SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program) != 0 ||
       ::bind(socket.get(), reinterpret_cast<const sockaddr*>(&any), sizeof any) != 0)
     return {};
+  // Some drivers charge 4 KiB for each answer, and a dropped answer looks like silence.
+  const int buffer_size = 4 << 20;
+  ::setsockopt(socket.get(), SOL_SOCKET, SO_RCVBUFFORCE, &buffer_size, sizeof buffer_size);
   return socket;
 }
 

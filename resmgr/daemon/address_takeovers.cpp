@@ -50,11 +50,16 @@ AddressTakeovers::AddressTakeovers(io::Loop& loop, std::string node, std::string
       task_timer_(loop),
       probe_timer_(loop) {}
 
-void AddressTakeovers::observe(const controller::Output& output, const cib::Document& cib) {
+void AddressTakeovers::observe(const controller::Output& output, const cib::Document& cib, bool is_quorate) {
+  const auto now = loop_.now();
   extension_ = std::chrono::ceil<std::chrono::seconds>(output.lease_extension);
-  if (!std::exchange(may_renew_, output.may_renew_leases) && may_renew_ && !tasks_.empty()) schedule(loop_.now());
-  if (const auto lost = holders_.observe(cib, loop_.now()))
-    leftovers_.on_loss(loop_.now() + lease_ + extension_ + (is_foreground_ ? short_margin : long_margin), *lost, cib);
+  const bool has_gained_leases = !std::exchange(may_renew_, output.may_renew_leases) && may_renew_;
+  const bool has_gained_quorum = !std::exchange(is_quorate_, is_quorate) && is_quorate;
+  if (has_gained_leases && !tasks_.empty()) schedule(now);
+  const auto expiry = now + lease_ + extension_ + (is_foreground_ ? short_margin : long_margin);
+  if (const auto lost = holders_.observe(cib, now)) leftovers_.on_loss(expiry, *lost, cib);
+  if (!has_gained_leases && !has_gained_quorum) return;
+  if (const auto lost = holders_.on_rejoined()) leftovers_.on_loss(expiry, *lost, cib);
 }
 
 bool AddressTakeovers::on_operation(const executor::Operation& operation, const cib::Document& cib) {
@@ -78,6 +83,7 @@ bool AddressTakeovers::on_operation(const executor::Operation& operation, const 
 void AddressTakeovers::on_result(const executor::OperationResult& result) {
   const auto& op = result.operation;
   if (!is_address_start(op)) return;
+  leftovers_.on_start_ended(op.resource);
   const auto untested = untested_starts_.extract(op.resource);
   if (result.status != model::OpStatus::done || result.rc != model::ocf_ok) return;
   // The previous holder has renewed its lease before this start, if at all.

@@ -31,7 +31,7 @@ class AddressTakeovers {
                    FailResource fail_resource, std::function<void()> on_freed);
 
   /// Call it after each step of the controller, and before that step's operations.
-  void observe(const controller::Output& output, const cib::Document& cib);
+  void observe(const controller::Output& output, const cib::Document& cib, bool is_quorate);
   /// Call it before an operation is queued. Returns true for a start that must skip duplicate address detection.
   [[nodiscard]] bool on_operation(const executor::Operation& operation, const cib::Document& cib);
   /// Call it with each result of the executor.
@@ -58,7 +58,7 @@ class AddressTakeovers {
   Duration lease_, extension_{};
   AddressAnnouncer& announcer_;
   FailResource fail_resource_;
-  bool may_renew_ = false;
+  bool may_renew_ = false, is_quorate_ = false;
   bool is_foreground_ = false;
   takeover::PreviousHolders holders_;
   LeftoverWatch leftovers_;

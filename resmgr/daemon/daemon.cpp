@@ -253,8 +253,9 @@ void Daemon::perform(controller::Output& output) {
   if (output.kept_attributes)
     if (auto kept = restart_files_.keep_attributes(*output.kept_attributes); !kept) log::write(Level::error, kept.error().reason);
   if (output.found_all_resources) ::unlink(restart_files_.unknown_actives_path().c_str());
-  if (assigner_) assigner_->observe(output, membership_ && membership_->quorum() ? &*membership_->quorum() : nullptr);
-  if (takeovers_) takeovers_->observe(output, controller_.document());
+  const auto* quorum = membership_ && membership_->quorum() ? &*membership_->quorum() : nullptr;
+  if (assigner_) assigner_->observe(output, quorum);
+  if (takeovers_) takeovers_->observe(output, controller_.document(), quorum != nullptr && quorum->quorate);
   if (output.secret_keys && runner_) runner_->set_secret_keys(std::move(*output.secret_keys));
   if (output.left_safe_mode) crashes_->reset_count();
   perform_watchdog(output);

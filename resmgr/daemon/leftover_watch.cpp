@@ -12,20 +12,15 @@
 #include "resmgr/model/via.hpp"
 
 namespace relevo::resmgr {
-namespace {
-
-/// Every remaining node probes these addresses in advance. The others are probed only by the node that starts them.
-constexpr std::size_t max_early_probes = 32;
-
-}  // namespace
 
 LeftoverWatch::LeftoverWatch(io::Loop& loop, std::string lease_dir, std::function<void()> on_freed)
     : loop_(loop), lease_dir_(std::move(lease_dir)), on_freed_(std::move(on_freed)), timer_(loop) {}
 
 void LeftoverWatch::on_loss(Instant expiry, const std::vector<std::string>& resources, const cib::Document& cib) {
   leftovers_.on_loss(expiry);
-  // Rules and templates can give the start other values. It is then probed again.
-  for (const auto& resource : resources | std::views::take(max_early_probes)) {
+  // Every remaining node probes these addresses in advance, so their number is limited. Rules can give a start other
+  // values, which are then probed too.
+  for (const auto& resource : resources | std::views::take(lease::Leftovers::probes_per_round)) {
     const cib::ResourceView view(xml::find(cib.section("resources"), "primitive", resource));
     for (const auto* name : {"ip", "nic", "cidr_netmask", "network_namespace", model::via_parameter})
       new_losses_[resource][name] = view.parameter(name);
@@ -38,6 +33,10 @@ void LeftoverWatch::on_start(const executor::Operation& start) {
   starts_.erase(start.resource);
   if (new_starts_.empty()) schedule(loop_.now());
   new_starts_[start.resource] = start.parameters;
+}
+
+void LeftoverWatch::on_start_ended(const std::string& resource) {
+  if (const auto start = starts_.find(resource); start != starts_.end()) leftovers_.end_start(start->second);
 }
 
 bool LeftoverWatch::is_held(const std::string& resource) const {
@@ -56,9 +55,10 @@ void LeftoverWatch::run_round() {
   find_targets(host);
   const auto output = leftovers_.step(loop_.now());
   log::write(output.notes);
-  // Without the socket, the start cannot announce the address either, and reports that.
   for (const auto& [target, receiver] : output.probes)
-    if (const auto* link = host.find_link(target.interface)) (void)prober_.send(*link, target.ip, receiver);
+    if (const auto* link = host.find_link(target.interface);
+        link == nullptr || !link->lower_up || !prober_.send(*link, target.ip, receiver))
+      leftovers_.on_unsent(target);
   if (const auto next = leftovers_.next_deadline()) schedule(*next);
   if (output.has_freed || has_new_starts) on_freed_();
   if (leftovers_.is_active()) return;

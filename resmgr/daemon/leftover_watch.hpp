@@ -26,6 +26,8 @@ class LeftoverWatch {
   void on_loss(Instant expiry, const std::vector<std::string>& resources, const cib::Document& cib);
   /// Call it before a start is queued, while a lost node is absent.
   void on_start(const executor::Operation& start);
+  /// Call it with the result of each start.
+  void on_start_ended(const std::string& resource);
   /// Returns whether the start of the resource must wait.
   [[nodiscard]] bool is_held(const std::string& resource) const;
 

@@ -12,8 +12,6 @@ namespace {
 constexpr Duration probe_interval = 20ms;
 /// Rule 1.
 constexpr unsigned silent_probes = 3;
-/// The answers of a round must fit into the buffer of a socket.
-constexpr std::size_t probes_per_round = 128;
 
 }  // namespace
 
@@ -29,9 +27,23 @@ void Leftovers::watch(const Target& target, bool has_start) {
   if (is_active()) watches_[target].has_start |= has_start;
 }
 
+void Leftovers::end_start(const Target& target) {
+  if (const auto found = watches_.find(target); found != watches_.end()) found->second.has_start = false;
+}
+
+void Leftovers::on_unsent(const Target& target) {
+  if (const auto found = watches_.find(target); found != watches_.end() && !found->second.has_start)
+    found->second.unanswered = 0;
+}
+
 void Leftovers::on_answer(const Target& target, const Mac& sender) {
   const auto found = watches_.find(target);
   if (found == watches_.end()) return;
+  if (found->second.is_free) {
+    // The sender is usually the new holder. A later start probes the address again.
+    watches_.erase(found);
+    return;
+  }
   found->second.holder = found->second.holder.value_or(sender);
   found->second.unanswered = 0;
 }
@@ -40,21 +52,25 @@ Leftovers::Output Leftovers::step(Instant now) {
   Output out;
   if (expiry_ && now >= *expiry_) expire(out);
   if (now < next_round_) return out;
-  for (auto& [target, watch] : watches_) {
-    if (watch.is_free) continue;
-    if (watch.unanswered >= silent_probes) {
-      watch.is_free = out.has_freed = true;
-      continue;
-    }
-    if (out.probes.size() == probes_per_round) continue;
-    if (watch.has_start && watch.holder && watch.unanswered == 0 && !std::exchange(is_reported_, true))
-      out.notes.push_back(
-          {Level::notice, msg::resmgrd::awaiting_leftover(ip_text(target.ip), mac_text(*watch.holder))});
-    ++watch.unanswered;
-    out.probes.push_back({target, watch.holder});
-  }
+  // The probes in advance get only the room that the starts leave.
+  for (const bool has_start : {true, false})
+    for (auto& [target, watch] : watches_)
+      if (watch.has_start == has_start && !watch.is_free) probe(target, watch, out);
   if (!out.probes.empty()) next_round_ = now + probe_interval;
   return out;
+}
+
+/// Rule 1.
+void Leftovers::probe(const Target& target, Watch& watch, Output& out) {
+  if (watch.unanswered >= silent_probes) {
+    watch.is_free = out.has_freed = true;
+    return;
+  }
+  if (out.probes.size() == probes_per_round) return;
+  if (watch.has_start && watch.holder && watch.unanswered == 0 && !std::exchange(is_reported_, true))
+    out.notes.push_back({Level::notice, msg::resmgrd::awaiting_leftover(ip_text(target.ip), mac_text(*watch.holder))});
+  ++watch.unanswered;
+  out.probes.push_back({target, watch.holder});
 }
 
 /// Rule 2.

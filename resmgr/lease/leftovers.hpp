@@ -10,6 +10,7 @@
 #pragma once
 
 #include <compare>
+#include <cstddef>
 #include <map>
 #include <optional>
 #include <vector>
@@ -42,11 +43,18 @@ class Leftovers {
     bool has_freed = false;  ///< is_held() has become false for a target
   };
 
+  /// The most probes of one step.
+  static constexpr std::size_t probes_per_round = 128;
+
   /// Reports the loss of a node whose kernel removes its addresses by `expiry`.
   void on_loss(Instant expiry);
   /// Begins to probe a target. It does nothing unless is_active().
   /// A target without a start is probed in advance, so that the probes pass during the guard time.
   void watch(const Target& target, bool has_start);
+  /// Reports that no start waits for the target any more. is_held() does not change.
+  void end_start(const Target& target);
+  /// Reports a probe that could not be sent. It counts only for a start, which should report the fault without delay.
+  void on_unsent(const Target& target);
   /// Takes an answer or an announcement of another host. Pass all that have arrived before each step.
   void on_answer(const Target& target, const Mac& sender);
   /// Judges the probes of the last round, and returns the next ones.
@@ -67,6 +75,7 @@ class Leftovers {
     bool has_start = false, is_free = false;
   };
 
+  void probe(const Target& target, Watch& watch, Output& out);
   void expire(Output& out);
 
   std::map<Target, Watch> watches_;

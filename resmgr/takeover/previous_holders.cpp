@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <ranges>
 
 #include "common/xml/tree.hpp"
 #include "resmgr/cib/node_membership.hpp"
@@ -46,6 +47,12 @@ std::optional<std::vector<std::string>> PreviousHolders::observe(const cib::Docu
     has_loss = has_loss || is_lost;
   }
   return has_loss ? std::optional(std::move(addresses)) : std::nullopt;
+}
+
+std::optional<std::vector<std::string>> PreviousHolders::on_rejoined() {
+  if (absent_nodes_.empty()) return std::nullopt;
+  for (auto& [id, is_lost] : absent_nodes_) is_lost = true;
+  return lost_at_ | std::views::keys | std::ranges::to<std::vector>();
 }
 
 bool PreviousHolders::is_any_lost() const {

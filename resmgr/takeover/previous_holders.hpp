@@ -25,6 +25,9 @@ class PreviousHolders {
   /// Call it after each change of the CIB. It reads the history of a node only when that node has left.
   /// If a node has just been lost, it returns the addresses that the CIB shows there.
   std::optional<std::vector<std::string>> observe(const cib::Document& cib, Instant now);
+  /// Call it when this node may run resources again. Every absent node then counts as just lost, because it may have
+  /// run them meanwhile. If there is one, it returns the addresses that lost nodes are known to have had.
+  std::optional<std::vector<std::string>> on_rejoined();
   /// Returns whether a node has been lost and has not returned.
   [[nodiscard]] bool is_any_lost() const;
   /// Returns the previous holder for a start on `node`. A lost holder counts for one start only.

@@ -1,6 +1,6 @@
 """A virtual IP must reach its clients after a takeover, and not merely be started.
 
-usage: served.py killed_holder|duplicate|unreachable_api|expired_token|additions
+usage: served.py killed_holder|killed_after_split|duplicate|unreachable_api|expired_token|additions
 """
 import contextlib
 import os
@@ -32,17 +32,21 @@ def add_ipv6(lab: Lab) -> None:
     shell(lab, "nodo1", f"relevo vip add {VIP6}/64 --prefer nodo1.example.com")
 
 
+def kill_all_processes(lab: Lab, node: str) -> None:
+    lab.kill_supervisors(node)
+    pids = [lab.pid_of(node, "IPaddr2", "--lease-guard"), lab.pid_of(node, "relevo-resmgrd"), lab.pid_of(node, "relevo-membershipd")]
+    for pid in [one for one in pids if one]:
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(pid, signal.SIGKILL)
+
+
 def killed_holder() -> None:
     with Lab(nodes=2) as lab:
         add_ipv6(lab)
         shell(lab, "nodo1", f"relevo vip add {VIP} --prefer nodo1.example.com")
         wait_until("the addresses have a long lifetime", lambda: len(re.findall(r"valid_lft [78]sec", ip(lab, "nodo1", "address"))) == 2)
-        lab.kill_supervisors("nodo1")
-        pids = [lab.pid_of("nodo1", "IPaddr2", "--lease-guard"), lab.pid_of("nodo1", "relevo-resmgrd"), lab.pid_of("nodo1", "relevo-membershipd")]
         with Ownership(lab) as ownership:
-            for pid in [one for one in pids if one]:
-                with contextlib.suppress(ProcessLookupError):
-                    os.kill(pid, signal.SIGKILL)
+            kill_all_processes(lab, "nodo1")
             wait_until("nodo2 has the IPv6 address", lambda: has_ipv6(lab, "nodo2"))
             expect(not has_ipv6(lab, "nodo1"), "the IPv6 address starts only after it has expired on the killed node")
             lab.wait_owner("nodo2")
@@ -55,6 +59,28 @@ def killed_holder() -> None:
         time.sleep(7)  # The test for a duplicate ends.
         expect(has_ipv6(lab, "nodo2"), "nodo2 keeps the address")
         expect_no_failure(lab, "nodo2")
+
+
+def killed_after_split() -> None:
+    """The standby has long counted the holder as lost, and gets the arbiter's vote when the holder is killed."""
+    with Lab(nodes=2) as lab:
+        arbiter = lab.add_arbiter()
+        try:
+            shell(lab, "nodo1", f"relevo vip add {VIP} --prefer nodo1.example.com")
+            lab.wait_owner("nodo1")
+            with Ownership(lab) as ownership:
+                ip(lab, "nodo1", "route add blackhole 172.31.0.12")
+                ip(lab, "nodo2", "route add blackhole 172.31.0.11")
+                wait_until("the nodes are split", lambda: sorted(map(lab.votes, lab.nodes())) == [1, 2])
+                time.sleep(10)  # The wait that follows the split ends.
+                holder = lab.wait_one_owner()
+                wait_until("the address has a long lifetime", lambda: re.search(r"valid_lft [78]sec", ip(lab, holder, "address")))
+                kill_all_processes(lab, holder)
+                lab.wait_owner(next(node for node in lab.nodes() if node != holder))
+                expect(ownership.longest_overlap() == 0, "the address starts only after it has expired on the killed node")
+        finally:
+            arbiter.terminate()
+            arbiter.wait()
 
 
 def duplicate() -> None:
@@ -120,4 +146,4 @@ def additions() -> None:
 
 
 if __name__ == "__main__":
-    main({part.__name__: part for part in (killed_holder, duplicate, unreachable_api, expired_token, additions)}[sys.argv[1]])
+    main({part.__name__: part for part in (killed_holder, killed_after_split, duplicate, unreachable_api, expired_token, additions)}[sys.argv[1]])

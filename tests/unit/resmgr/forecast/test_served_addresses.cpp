@@ -120,11 +120,13 @@ TEST_CASE("a start is a takeover only just after another node has held the addre
                         {served_time.at.seconds + seconds_later});
   };
   CHECK(!holders.observe(cluster.document, now));
+  CHECK(!holders.on_rejoined());
   CHECK(!holders.is_any_lost());
   CHECK(take("n2") == none);
   SECTION("the holder is lost, and a fence erases its history") {
     REQUIRE(inject_node_event(cluster.document, "n1", NodeEvent::fail, served_time.at));
     CHECK(holders.observe(cluster.document, now) == std::vector<std::string>{"ip"});
+    CHECK(holders.on_rejoined() == std::vector<std::string>{"ip"});
     attributes::node_state(cluster.document, "1").remove_child("lrm");
     CHECK(take("n2", 60) == lost);
     CHECK(!holders.observe(cluster.document, now));

@@ -108,6 +108,36 @@ TEST_CASE("a host that never stops answering delays the start only until the lif
   CHECK(node.notes[1].message.is(msg::resmgrd::leftover_remains));
 }
 
+TEST_CASE("a probe in advance does not count if it was not sent, or if an answer follows") {
+  Takeover node;
+  const auto target = numbered_target(1);
+  node.core.on_loss(node.now + longest_leftover);
+  node.core.watch(target, /*has_start=*/false);
+  const bool has_carrier = GENERATE(true, false);
+  for (int round = 0; round < 10; ++round) {
+    node.run_for(20ms);
+    if (!has_carrier) node.core.on_unsent(target);
+  }
+  if (has_carrier) node.core.on_answer(target, first_host);
+  node.order_start(target);
+  CHECK(node.started.empty());
+}
+
+TEST_CASE("starts are probed first, and a cancelled start causes no warning") {
+  Takeover node;
+  node.core.on_loss(node.now + longest_leftover);
+  for (unsigned number = 0; number < Leftovers::probes_per_round; ++number) {
+    node.copies[numbered_target(number)] = {first_host, Instant::max()};
+    node.core.watch(numbered_target(number), /*has_start=*/true);
+    node.core.end_start(numbered_target(number));
+  }
+  node.order_start(numbered_target(500));
+  node.run_for(100ms);
+  CHECK(node.started.size() == 1);
+  node.run_for(1min);
+  CHECK(node.notes.empty());
+}
+
 TEST_CASE("a second loss discards the results of the first") {
   Takeover node;
   const auto target = numbered_target(1);
@@ -143,7 +173,7 @@ TEST_CASE("no address starts before its leftover has expired, despite lost probe
   REQUIRE(node.started.size() == count);
   CHECK(std::ranges::all_of(node.started, [&](const auto& one) { return one.second >= node.copies[one.first].until; }));
   CHECK(std::ranges::all_of(node.started, [&](const auto& one) { return one.second < last_expiry + 2s; }));
-  CHECK(node.largest_round <= 128);
+  CHECK(node.largest_round <= Leftovers::probes_per_round);
 }
 
 }  // namespace
