@@ -51,7 +51,8 @@ io::Fd open_filtered(std::uint16_t protocol, std::span<const sock_filter> filter
     return {};
   // Some drivers charge 4 KiB for each answer, and a dropped answer looks like silence.
   const int buffer_size = 4 << 20;
-  ::setsockopt(socket.get(), SOL_SOCKET, SO_RCVBUFFORCE, &buffer_size, sizeof buffer_size);
+  if (::setsockopt(socket.get(), SOL_SOCKET, SO_RCVBUFFORCE, &buffer_size, sizeof buffer_size) != 0)
+    ::setsockopt(socket.get(), SOL_SOCKET, SO_RCVBUF, &buffer_size, sizeof buffer_size);
   return socket;
 }
 

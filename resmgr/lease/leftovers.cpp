@@ -19,7 +19,7 @@ void Leftovers::on_loss(Instant expiry) {
   expiry_ = std::max(expiry_.value_or(expiry), expiry);
   is_reported_ = false;
   // Rule 3.
-  std::erase_if(watches_, [](const auto& entry) { return entry.second.is_free; });
+  std::erase_if(watches_, [](const auto& entry) { return entry.second.is_free && !entry.second.has_start; });
   for (auto& [target, watch] : watches_) watch = {.holder = std::nullopt, .has_start = watch.has_start};
 }
 
@@ -32,20 +32,20 @@ void Leftovers::end_start(const Target& target) {
 }
 
 void Leftovers::on_unsent(const Target& target) {
-  if (const auto found = watches_.find(target); found != watches_.end() && !found->second.has_start)
-    found->second.unanswered = 0;
+  if (const auto found = watches_.find(target); found != watches_.end()) found->second.unanswered = 0;
 }
 
 void Leftovers::on_answer(const Target& target, const Mac& sender) {
   const auto found = watches_.find(target);
   if (found == watches_.end()) return;
-  if (found->second.is_free) {
+  if (found->second.is_free && !found->second.has_start) {
     // The sender is usually the new holder. A later start probes the address again.
     watches_.erase(found);
     return;
   }
   found->second.holder = found->second.holder.value_or(sender);
   found->second.unanswered = 0;
+  found->second.is_free = false;
 }
 
 Leftovers::Output Leftovers::step(Instant now) {

@@ -53,7 +53,7 @@ class Leftovers {
   void watch(const Target& target, bool has_start);
   /// Reports that no start waits for the target any more. is_held() does not change.
   void end_start(const Target& target);
-  /// Reports a probe that could not be sent. It counts only for a start, which should report the fault without delay.
+  /// Reports a probe that could not be sent. It does not count, because the interface may work again at the start.
   void on_unsent(const Target& target);
   /// Takes an answer or an announcement of another host. Pass all that have arrived before each step.
   void on_answer(const Target& target, const Mac& sender);

@@ -108,19 +108,22 @@ TEST_CASE("a host that never stops answering delays the start only until the lif
   CHECK(node.notes[1].message.is(msg::resmgrd::leftover_remains));
 }
 
-TEST_CASE("a probe in advance does not count if it was not sent, or if an answer follows") {
+TEST_CASE("probes do not count if they were not sent, or if an answer or a loss follows") {
   Takeover node;
   const auto target = numbered_target(1);
   node.core.on_loss(node.now + longest_leftover);
-  node.core.watch(target, /*has_start=*/false);
-  const bool has_carrier = GENERATE(true, false);
+  const bool has_start = GENERATE(true, false);
+  node.core.watch(target, has_start);
+  enum class Event : std::uint8_t { no_carrier, answer, loss };
+  const auto event = GENERATE(Event::no_carrier, Event::answer, Event::loss);
   for (int round = 0; round < 10; ++round) {
     node.run_for(20ms);
-    if (!has_carrier) node.core.on_unsent(target);
+    if (event == Event::no_carrier) node.core.on_unsent(target);
   }
-  if (has_carrier) node.core.on_answer(target, first_host);
-  node.order_start(target);
-  CHECK(node.started.empty());
+  if (event == Event::answer) node.core.on_answer(target, first_host);
+  if (event == Event::loss) node.core.on_loss(node.now + longest_leftover);
+  if (!has_start) node.core.watch(target, /*has_start=*/true);
+  CHECK(node.core.is_held(target));
 }
 
 TEST_CASE("starts are probed first, and a cancelled start causes no warning") {
