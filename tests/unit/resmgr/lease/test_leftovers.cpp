@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <catch2/catch.hpp>
 #include <map>
-#include <random>
 #include <vector>
 
+#include "common/base/rng.hpp"
 #include "common/message/codes/resmgrd.hpp"
 #include "resmgr/lease/leftovers.hpp"
 
@@ -37,7 +37,7 @@ struct Takeover {
       if (found == copies.end() || now >= found->second.until) continue;
       auto& copy = found->second;
       if (receiver.value_or(copy.host) != copy.host) continue;
-      copy.lost_in_a_row = is_lossy && copy.lost_in_a_row < 2 && random() % 2 == 0 ? copy.lost_in_a_row + 1 : 0;
+      copy.lost_in_a_row = is_lossy && copy.lost_in_a_row < 2 && rng.below(2) == 0 ? copy.lost_in_a_row + 1 : 0;
       if (copy.lost_in_a_row == 0) core.on_answer(target, copy.host);
     }
     // The shell looks at its waiting starts only if the step asks for that.
@@ -56,7 +56,7 @@ struct Takeover {
   void run_for(Duration time) {
     const auto end = now + time;
     for (auto next = core.next_deadline(); next && *next <= end && now <= end; next = core.next_deadline()) {
-      const bool is_paused = is_lossy && random() % 40 == 0;
+      const bool is_paused = is_lossy && rng.below(40) == 0;
       now = std::max(now, *next) + (is_paused ? 200ms : 0ms);
       step();
     }
@@ -71,7 +71,7 @@ struct Takeover {
   Notes notes;
   std::size_t largest_round = 0;
   bool is_lossy = false;
-  std::minstd_rand random{Catch::rngSeed()};
+  Rng rng{1};
 };
 
 TEST_CASE("an address starts at once unless a node has just been lost") {
@@ -159,18 +159,18 @@ TEST_CASE("no address starts before its leftover has expired, despite lost probe
   const auto seed = GENERATE(range(1U, 101U));
   CAPTURE(seed);
   Takeover node;
-  node.random.seed(seed);
+  node.rng = Rng(seed);
   node.is_lossy = true;
   const auto count = seed % 10 == 0 ? 300 : 1 + seed % 5;
   Instant last_expiry = node.now;
   node.core.on_loss(node.now + longest_leftover);
   for (unsigned number = 0; number < count; ++number) {
-    const auto until = node.now + std::chrono::milliseconds(node.random() % 3000);
+    const auto until = node.now + std::chrono::milliseconds(node.rng.below(3000));
     node.copies[numbered_target(number)] = {first_host, until};
     last_expiry = std::max(last_expiry, until);
-    if (node.random() % 2 == 0) node.core.watch(numbered_target(number), /*has_start=*/false);
+    if (node.rng.below(2) == 0) node.core.watch(numbered_target(number), /*has_start=*/false);
   }
-  node.run_for(std::chrono::milliseconds(node.random() % 600));
+  node.run_for(std::chrono::milliseconds(node.rng.below(600)));
   for (const auto& [target, copy] : node.copies) node.order_start(target);
   node.run_for(1min);
   REQUIRE(node.started.size() == count);
