@@ -498,7 +498,8 @@ void Daemon::finish() {
   event_log_.release_events(UINT64_MAX);
   restart_files_.clear();
   clients_.close();
-  constexpr auto departure_limit = std::chrono::seconds(2);
+  // The ring tolerates a stall as long as its timeouts, and then forms again. Either way the confirmation arrives.
+  constexpr auto departure_limit = std::chrono::seconds(60);
   exit_after_departure(loop_.now() + departure_limit);
 }
 

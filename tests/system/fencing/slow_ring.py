@@ -8,19 +8,19 @@ from collections.abc import Iterator
 
 from labkit import Lab, expect, main, wait_until
 
-STALL = 0.5
-STOPS = 3
+# The length of each stall, in seconds, for one stop after another.
+STALLS = (0.5, 0.5, 2.2)
 
 
 @contextlib.contextmanager
-def stalling(pid: int) -> Iterator[None]:
+def stalling(pid: int, seconds: float) -> Iterator[None]:
     """Lets the process run only for a moment after each stall."""
     is_over = threading.Event()
 
     def stall() -> None:
         while not is_over.is_set():
             os.kill(pid, signal.SIGSTOP)
-            time.sleep(STALL)
+            time.sleep(seconds)
             os.kill(pid, signal.SIGCONT)
             time.sleep(0.0001)
 
@@ -36,11 +36,11 @@ def stalling(pid: int) -> Iterator[None]:
 def test() -> None:
     with Lab(nodes=3) as lab:
         for node in lab.nodes():
-            lab.sh(node, "sed", "-i", "/^totem/a link_timeout: 2500", "/etc/relevo/cluster.conf")
+            lab.sh(node, "sed", "-i", "/^totem/a link_timeout: 3000", "/etc/relevo/cluster.conf")
         lab.sh("nodo1", "corosync-cfgtool", "-R")
-        for stop in range(1, STOPS + 1):
+        for stop, seconds in enumerate(STALLS, 1):
             wait_until("all nodes are online", lambda: lab.sh("nodo1", "crm_mon", "--output-as=xml").count(' online="true"') == 3)
-            with stalling(lab.pid_of("nodo2", "relevo-membershipd")):
+            with stalling(lab.pid_of("nodo2", "relevo-membershipd"), seconds):
                 lab.sh("nodo3", "relevo", "cluster", "stop")
             wait_until("nodo3 has gone", lambda: lab.votes("nodo1") == 2)
             lab.sh("nodo1", "crm_resource", "--wait")
