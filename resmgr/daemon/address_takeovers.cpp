@@ -39,7 +39,7 @@ bool needs_duplicate_detection(const executor::Operation& op) {
 
 AddressTakeovers::AddressTakeovers(io::Loop& loop, std::string node, std::string lease_dir, Duration lease,
                                    AddressAnnouncer& announcer, FailResource fail_resource,
-                                   std::function<void()> on_freed)
+                                   LeftoverWatch::OnFreed on_freed)
     : loop_(loop),
       node_(std::move(node)),
       lease_dir_(std::move(lease_dir)),

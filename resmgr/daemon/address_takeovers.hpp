@@ -26,9 +26,8 @@ class AddressTakeovers {
   using FailResource = std::function<void(const std::string& resource, const UserMessage& reason)>;
 
   /// `lease_dir` is the directory of IPaddr2's lease records, and `lease` is the length without an extension.
-  /// `on_freed` is called when is_held() may have changed to false.
   AddressTakeovers(io::Loop& loop, std::string node, std::string lease_dir, Duration lease, AddressAnnouncer& announcer,
-                   FailResource fail_resource, std::function<void()> on_freed);
+                   FailResource fail_resource, LeftoverWatch::OnFreed on_freed);
 
   /// Call it after each step of the controller, and before that step's operations.
   void observe(const controller::Output& output, const cib::Document& cib, bool is_quorate);

@@ -269,8 +269,7 @@ void AgentRunner::on_note(std::function<void(const Note&)> handler) { impl_->on_
 
 int AgentRunner::execute(executor::Operation operation, bool urgent, bool is_takeover) {
   // A stop cancels a blocked start. Otherwise the stop would be delayed, and the obsolete start would still run.
-  if (operation.task == "stop" && impl_->waiting.is_start_blocked(operation.resource))
-    cancel(operation.resource, "start", {});
+  if (operation.task == "stop") cancel_blocked_start(operation.resource);
   if (operation.task == "stop") {
     impl_->moving_addresses.erase(operation.resource);
     const auto mark = operation.meta.find(model::moving_address_attribute);
@@ -283,6 +282,10 @@ int AgentRunner::execute(executor::Operation operation, bool urgent, bool is_tak
 }
 
 void AgentRunner::check_conditions() { impl_->waiting.check_conditions(); }
+
+void AgentRunner::cancel_blocked_start(const std::string& resource) {
+  if (impl_->waiting.is_start_blocked(resource)) cancel(resource, "start", {});
+}
 
 void AgentRunner::cancel_waiting_starts() {
   for (const auto& resource : impl_->batches.kill_waiting_starts()) cancel(resource, "start", {});

@@ -69,6 +69,8 @@ class AgentRunner {
   int execute(executor::Operation operation, bool urgent = false, bool is_takeover = false);
   /// Starts the agents whose AgentRunnerOptions::conditions are met by now.
   void check_conditions();
+  /// Cancels the start of the resource if it is waiting for one of those conditions.
+  void cancel_blocked_start(const std::string& resource);
   /// Cancels the starts whose agents have not been started yet.
   void cancel_waiting_starts();
   /// Ends a recurring operation without a result.

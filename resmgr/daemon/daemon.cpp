@@ -355,7 +355,10 @@ void Daemon::make_executor(const std::string& node_name, const std::string& node
   takeovers_ = std::make_unique<AddressTakeovers>(
       loop_, node_name, runner_->state_folder(), options.lease, *claims_,
       [this](const std::string& resource, const UserMessage& reason) { runner_->observe(resource, model::ocf_error, reason); },
-      [this] { resume_waiting_runs(); });
+      [this](const std::vector<std::string>& to_cancel) {
+        for (const auto& resource : to_cancel) runner_->cancel_blocked_start(resource);
+        resume_waiting_runs();
+      });
   if (is_foreground_mode()) takeovers_->use_foreground_mode();
   route_watch_ = std::make_unique<RouteWatch>(loop_, native_ipaddr2(), runner_->state_folder());
   make_lease_keeper();

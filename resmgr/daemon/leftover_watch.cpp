@@ -13,7 +13,7 @@
 
 namespace relevo::resmgr {
 
-LeftoverWatch::LeftoverWatch(io::Loop& loop, std::string lease_dir, std::function<void()> on_freed)
+LeftoverWatch::LeftoverWatch(io::Loop& loop, std::string lease_dir, OnFreed on_freed)
     : loop_(loop), lease_dir_(std::move(lease_dir)), on_freed_(std::move(on_freed)), timer_(loop) {}
 
 void LeftoverWatch::on_loss(Instant expiry, const std::vector<std::string>& resources, const cib::Document& cib) {
@@ -60,7 +60,10 @@ void LeftoverWatch::run_round() {
         link == nullptr || !link->lower_up || !prober_.send(*link, target.ip, receiver))
       leftovers_.on_unsent(target);
   if (const auto next = leftovers_.next_deadline()) schedule(*next);
-  if (output.has_freed || has_new_starts) on_freed_();
+  std::vector<std::string> to_cancel;
+  for (const auto& [resource, target] : starts_)
+    if (output.to_cancel.contains(target)) to_cancel.push_back(resource);
+  if (output.has_freed || has_new_starts) on_freed_(to_cancel);
   if (leftovers_.is_active()) return;
   starts_.clear();
   prober_ = {};

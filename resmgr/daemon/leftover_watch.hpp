@@ -19,8 +19,11 @@ namespace relevo::resmgr {
 /// Tells which starts of IPaddr2 must wait, because the host of a lost node may still have the address.
 class LeftoverWatch {
  public:
-  /// `lease_dir` is the state directory of IPaddr2. `on_freed` is called when is_held() may have changed to false.
-  LeftoverWatch(io::Loop& loop, std::string lease_dir, std::function<void()> on_freed);
+  /// Called when is_held() may have changed to false. It must first cancel the waiting starts of the given resources.
+  using OnFreed = std::function<void(const std::vector<std::string>& to_cancel)>;
+
+  /// `lease_dir` is the state directory of IPaddr2.
+  LeftoverWatch(io::Loop& loop, std::string lease_dir, OnFreed on_freed);
 
   /// Reports the loss of a node that ran `resources`, and whose kernel removes its addresses by `expiry`.
   void on_loss(Instant expiry, const std::vector<std::string>& resources, const cib::Document& cib);
@@ -43,7 +46,7 @@ class LeftoverWatch {
 
   io::Loop& loop_;
   std::string lease_dir_;
-  std::function<void()> on_freed_;
+  OnFreed on_freed_;
   lease::Leftovers leftovers_;
   net::NeighborProber prober_;
   // All maps are by resource. The new entries of a turn share one listing of the host.

@@ -79,7 +79,9 @@ void Leftovers::expire(Output& out) {
   for (const auto& [target, watch] : std::exchange(watches_, {})) {
     if (watch.is_free) continue;
     out.has_freed = true;
-    if (watch.has_start && watch.holder && out.notes.empty())
+    if (!watch.has_start || !watch.holder) continue;
+    out.to_cancel.insert(target);
+    if (out.notes.empty())
       out.notes.push_back(
           {Level::warning, msg::resmgrd::leftover_remains(ip_text(target.ip), mac_text(*watch.holder))});
   }

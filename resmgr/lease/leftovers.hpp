@@ -5,7 +5,7 @@
 //
 // 1. After the loss of a node, an address starts only when several probes in a row have had no answer.
 // 2. The wait ends when the kernel's lifetime has certainly ended. Whatever answers after that is not a leftover, and
-//    must not be able to prevent the failover.
+//    must not be able to prevent the failover. The DC then decides again, because it may have learned of that host.
 // 3. Each further loss discards all results, because that node may have started an address since.
 #pragma once
 
@@ -13,6 +13,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "common/base/address.hpp"
@@ -39,6 +40,7 @@ class Leftovers {
   /// The result of a step.
   struct Output {
     std::vector<Probe> probes;
+    std::set<Target> to_cancel;  ///< the starts for which another host still answers
     Notes notes;
     bool has_freed = false;  ///< is_held() has become false for a target
   };

@@ -195,7 +195,7 @@ def host_settings() -> None:
 
 
 def two_groups() -> None:
-    """A firewall keeps two nodes apart. Later, a host that the file does not list answers."""
+    """A firewall keeps two nodes apart, and for a while they also lack a common network. Later, a host that the file does not list answers."""
     for vip, prefix, preferred in ((VIP, 16, "nodo1"), ("fd00::100", 64, "nodo2")):
         with hosts_of(3) as (lab, (first, second, stranger)):
             def holders() -> list[str]:
@@ -206,8 +206,16 @@ def two_groups() -> None:
             wait_for_first_quorum([first, second])
             wait_until("the preferred node holds the address", lambda: holders() == [preferred])
             stranger.shell(f"ping -c 1 -W 5 {vip}")
+            standby = second if preferred == "nodo1" else first
+            standby.seen = standby.log.stat().st_size
             first.shell("nft 'add table inet apart; add chain inet apart in { type filter hook input priority 0; }; add rule inet apart in udp dport 5405 drop;"
                         " add chain inet apart out { type filter hook output priority 0; }; add rule inet apart out udp dport 5405 drop'")
+            standby.wait_for("no longer waits")
+            time.sleep(1)
+            expect(holders() == [preferred] and b"started on" not in standby.log.read_bytes()[standby.seen:], "the other node does not start the address")
+            lab.lab("partition", "1:2")
+            wait_until("both nodes hold the address", lambda: len(holders()) == 2)
+            lab.lab("heal")
             wait_until("one node yields", lambda: any(b"stops the address" in host.log.read_bytes() for host in (first, second)))
             wait_until("the lower address keeps the virtual IP", lambda: holders() == ["nodo1"])
             wait_until("a client follows", lambda: lab.mac("nodo1") in stranger.shell(f"ip neighbor show {vip}"))

@@ -7,7 +7,7 @@ add_test(NAME system.vip.container COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/c
 foreach(part any_address probe hook hetzner digitalocean late_request)
   add_test(NAME system.vip.${part} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/routed.py ${part})
 endforeach()
-foreach(part killed_holder killed_after_split duplicate unreachable_api expired_token additions)
+foreach(part killed_holder killed_after_split foreign_answer duplicate unreachable_api expired_token additions)
   add_test(NAME system.vip.${part} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/served.py ${part})
 endforeach()
 get_property(vip_tests DIRECTORY PROPERTY TESTS)

@@ -1,6 +1,6 @@
 """A virtual IP must reach its clients after a takeover, and not merely be started.
 
-usage: served.py killed_holder|killed_after_split|duplicate|unreachable_api|expired_token|additions
+usage: served.py killed_holder|killed_after_split|foreign_answer|duplicate|unreachable_api|expired_token|additions
 """
 import contextlib
 import os
@@ -83,6 +83,17 @@ def killed_after_split() -> None:
             arbiter.wait()
 
 
+def foreign_answer() -> None:
+    with Lab(nodes=2) as lab:
+        shell(lab, "nodo1", f"relevo vip add {VIP} --prefer nodo1.example.com")
+        lab.wait_owner("nodo1")
+        ip(lab, "client", f"address add {VIP}/32 dev eth0")
+        lab.lab("power-off", "nodo1")
+        lab.wait_owner("nodo2")
+        expect("no longer waits" in shell(lab, "nodo2", "cat /var/log/relevo/resmgrd.log"), "an unrelated host delays the failover, and the log reports it")
+        expect_no_failure(lab, "nodo2")
+
+
 def duplicate() -> None:
     with Lab(nodes=2) as lab:
         add_ipv6(lab)
@@ -146,4 +157,4 @@ def additions() -> None:
 
 
 if __name__ == "__main__":
-    main({part.__name__: part for part in (killed_holder, killed_after_split, duplicate, unreachable_api, expired_token, additions)}[sys.argv[1]])
+    main({part.__name__: part for part in (killed_holder, killed_after_split, foreign_answer, duplicate, unreachable_api, expired_token, additions)}[sys.argv[1]])

@@ -40,6 +40,8 @@ struct Takeover {
       copy.lost_in_a_row = is_lossy && copy.lost_in_a_row < 2 && rng.below(2) == 0 ? copy.lost_in_a_row + 1 : 0;
       if (copy.lost_in_a_row == 0) core.on_answer(target, copy.host);
     }
+    for (const auto& target : output.to_cancel)
+      if (std::erase(waiting, target) > 0) cancelled[target] = now;
     // The shell looks at its waiting starts only if the step asks for that.
     if (output.has_freed) std::erase_if(waiting, [this](const auto& target) { return try_start(target); });
   }
@@ -67,7 +69,7 @@ struct Takeover {
   Instant now{1h};
   std::map<Leftovers::Target, Copy> copies;
   std::vector<Leftovers::Target> waiting;
-  std::map<Leftovers::Target, Instant> started;
+  std::map<Leftovers::Target, Instant> started, cancelled;
   Notes notes;
   std::size_t largest_round = 0;
   bool is_lossy = false;
@@ -102,7 +104,10 @@ TEST_CASE("a host that never stops answering delays the start only until the lif
   node.core.on_loss(expiry);
   node.order_start(target);
   node.run_for(1min);
-  CHECK(node.started.at(target) == expiry);
+  CHECK(node.cancelled.at(target) == expiry);
+  CHECK(node.started.empty());
+  node.order_start(target);
+  CHECK(node.started.size() == 1);
   REQUIRE(node.notes.size() == 2);
   CHECK(node.notes[0].message.is(msg::resmgrd::awaiting_leftover));
   CHECK(node.notes[1].message.is(msg::resmgrd::leftover_remains));
