@@ -95,6 +95,10 @@ membership::Handlers Daemon::handlers() {
     if (message.group == departure_group) is_departure_unconfirmed_ = false;
     feed(message);
   };
+  // A daemon that has left the cluster rejects the marker, and no node is waiting for it.
+  h.on_rejected = [this](const std::string& group, const Error&) {
+    if (group == departure_group) is_departure_unconfirmed_ = false;
+  };
   h.on_watchdog = [this](BytesView payload) { on_watchdog(payload); };
   h.on_sign = [this] { tick(); };
   h.on_lost = [this](const std::string& reason) {

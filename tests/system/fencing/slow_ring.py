@@ -33,11 +33,23 @@ def stalling(pid: int, seconds: float) -> Iterator[None]:
         thread.join()
 
 
+def removed_node_stops(lab: Lab) -> None:
+    """No ring can confirm the departure of a node that a reload has removed."""
+    wait_until("all nodes are members", lambda: lab.votes("nodo1") == 3)
+    lab.sh("nodo1", "sed", "-i", "-z", r"s/node {[^}]*nodo3[^}]*}//", "/etc/relevo/cluster.conf")
+    lab.sh("nodo1", "corosync-cfgtool", "-R")
+    wait_until("nodo3 is removed", lambda: lab.votes("nodo1") == 2)
+    time.sleep(2)  # Its resource manager connects again.
+    lab.sh("nodo3", "relevo", "cluster", "stop", timeout=30)
+    print("ok   a removed node stops without waiting for a confirmation")
+
+
 def test() -> None:
     with Lab(nodes=3) as lab:
         for node in lab.nodes():
-            lab.sh(node, "sed", "-i", "/^totem/a link_timeout: 3000", "/etc/relevo/cluster.conf")
+            lab.sh(node, "sed", "-i", "/^totem/a link_timeout: 2900", "/etc/relevo/cluster.conf")
         lab.sh("nodo1", "corosync-cfgtool", "-R")
+        lab.kill_supervisors("nodo2")  # It would restart the stalled daemon.
         for stop, seconds in enumerate(STALLS, 1):
             wait_until("all nodes are online", lambda: lab.sh("nodo1", "crm_mon", "--output-as=xml").count(' online="true"') == 3)
             with stalling(lab.pid_of("nodo2", "relevo-membershipd"), seconds):
@@ -47,6 +59,7 @@ def test() -> None:
             state = lab.sh("nodo1", "cibadmin", "--query", "--no-children", "--xpath", "//node_state[@id='3']")
             expect('expected="down"' in state, f"stop {stop} of nodo3 is recorded as clean")
             lab.sh("nodo3", "relevo", "cluster", "start")
+        removed_node_stops(lab)
 
 
 main(test)
