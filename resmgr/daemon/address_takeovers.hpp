@@ -38,7 +38,10 @@ class AddressTakeovers {
   /// Returns whether the start of the resource must wait, because a lost node may still have its address.
   [[nodiscard]] bool is_held(const std::string& resource) const { return leftovers_.is_held(resource); }
   /// Selects the behavior for `relevo run`, which has shorter lifetimes and watches for duplicates itself.
-  void use_foreground_mode() { is_foreground_ = true; }
+  void use_foreground_mode() {
+    is_foreground_ = true;
+    leftovers_.probe_every_start();
+  }
 
  private:
   /// What remains to be done for one address.

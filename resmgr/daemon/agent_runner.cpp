@@ -268,9 +268,9 @@ void AgentRunner::on_result(OnResult handler) { impl_->on_result = std::move(han
 void AgentRunner::on_note(std::function<void(const Note&)> handler) { impl_->on_note = std::move(handler); }
 
 int AgentRunner::execute(executor::Operation operation, bool urgent, bool is_takeover) {
-  // A stop cancels a blocked start. Otherwise the stop would be delayed, and the obsolete start would still run.
-  if (operation.task == "stop") cancel_blocked_start(operation.resource);
   if (operation.task == "stop") {
+    // A stop cancels a blocked start. Otherwise the stop would be delayed, and the obsolete start would still run.
+    cancel_blocked_start(operation.resource);
     impl_->moving_addresses.erase(operation.resource);
     const auto mark = operation.meta.find(model::moving_address_attribute);
     if (mark != operation.meta.end() && mark->second == "true") impl_->moving_addresses.insert(operation.resource);

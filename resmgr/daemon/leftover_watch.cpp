@@ -29,7 +29,7 @@ void LeftoverWatch::on_loss(Instant expiry, const std::vector<std::string>& reso
 }
 
 void LeftoverWatch::on_start(const executor::Operation& start) {
-  if (!leftovers_.is_active()) return;
+  if (!leftovers_.probes_starts()) return;
   starts_.erase(start.resource);
   if (new_starts_.empty()) schedule(loop_.now());
   new_starts_[start.resource] = start.parameters;

@@ -25,6 +25,8 @@ class LeftoverWatch {
   /// `lease_dir` is the state directory of IPaddr2.
   LeftoverWatch(io::Loop& loop, std::string lease_dir, OnFreed on_freed);
 
+  /// See lease::Leftovers::probe_every_start().
+  void probe_every_start() { leftovers_.probe_every_start(); }
   /// Reports the loss of a node that ran `resources`, and whose kernel removes its addresses by `expiry`.
   void on_loss(Instant expiry, const std::vector<std::string>& resources, const cib::Document& cib);
   /// Call it before a start is queued, while a lost node is absent.

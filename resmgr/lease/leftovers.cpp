@@ -12,6 +12,8 @@ namespace {
 constexpr Duration probe_interval = 20ms;
 /// Rule 1.
 constexpr unsigned silent_probes = 3;
+/// Rule 4. It also limits how often a start is cancelled and planned again.
+constexpr Duration shortest_wait = 1s;
 
 }  // namespace
 
@@ -24,7 +26,10 @@ void Leftovers::on_loss(Instant expiry) {
 }
 
 void Leftovers::watch(const Target& target, bool has_start) {
-  if (is_active()) watches_[target].has_start |= has_start;
+  if (has_start ? !probes_starts() : !is_active()) return;
+  auto& watch = watches_[target];
+  watch.has_start |= has_start;
+  has_new_start_ |= has_start && probes_every_start_ && !watch.is_free;
 }
 
 void Leftovers::end_start(const Target& target) {
@@ -50,6 +55,8 @@ void Leftovers::on_answer(const Target& target, const Mac& sender) {
 
 Leftovers::Output Leftovers::step(Instant now) {
   Output out;
+  // Rule 4. The wait begins here, so that a pause of this process before the first probe cannot use it up.
+  if (std::exchange(has_new_start_, false)) expiry_ = std::max(expiry_.value_or(now), now + shortest_wait);
   if (expiry_ && now >= *expiry_) expire(out);
   if (now < next_round_) return out;
   // The probes in advance get only the room that the starts leave.
@@ -93,6 +100,7 @@ bool Leftovers::is_held(const Target& target) const {
 }
 
 std::optional<Instant> Leftovers::next_deadline() const {
+  if (has_new_start_) return Instant();
   const bool is_probing = std::ranges::any_of(watches_, [](const auto& entry) { return !entry.second.is_free; });
   return is_probing && expiry_ ? std::min(next_round_, *expiry_) : expiry_;
 }

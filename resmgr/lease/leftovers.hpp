@@ -7,6 +7,8 @@
 // 2. The wait ends when the kernel's lifetime has certainly ended. Whatever answers after that is not a leftover, and
 //    must not be able to prevent the failover. The DC then decides again, because it may have learned of that host.
 // 3. Each further loss discards all results, because that node may have started an address since.
+// 4. The nodes of `relevo run` can be separated and still serve the same network. Each of their starts therefore has a
+//    wait of its own, however long ago the loss was.
 #pragma once
 
 #include <compare>
@@ -48,9 +50,11 @@ class Leftovers {
   /// The most probes of one step.
   static constexpr std::size_t probes_per_round = 128;
 
+  /// Enables rule 4.
+  void probe_every_start() { probes_every_start_ = true; }
   /// Reports the loss of a node whose kernel removes its addresses by `expiry`.
   void on_loss(Instant expiry);
-  /// Begins to probe a target. It does nothing unless is_active().
+  /// Begins to probe a target. It does nothing unless is_active(), or for a start, unless probes_starts().
   /// A target without a start is probed in advance, so that the probes pass during the guard time.
   void watch(const Target& target, bool has_start);
   /// Reports that no start waits for the target any more. is_held() does not change.
@@ -64,6 +68,8 @@ class Leftovers {
 
   /// Returns whether a lost node may still have addresses.
   [[nodiscard]] bool is_active() const { return expiry_.has_value(); }
+  /// Returns whether a new start would be probed.
+  [[nodiscard]] bool probes_starts() const { return probes_every_start_ || is_active(); }
   /// Returns whether a start of the target must wait.
   [[nodiscard]] bool is_held(const Target& target) const;
   /// Returns the time of the next step, which may have passed.
@@ -84,6 +90,7 @@ class Leftovers {
   std::optional<Instant> expiry_;
   Instant next_round_;
   bool is_reported_ = false;
+  bool probes_every_start_ = false, has_new_start_ = false;
 };
 
 }  // namespace relevo::lease

@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 
 from labkit import BIN, VIP, Lab, Ownership, expect, main, wait_until
 from releases import Programs
-from run_command import CONTAINER, FILE, IN_EFFECT, SECOND, Host, hosts_of, start_all, wait_for_first_quorum
+from run_command import CONTAINER, FILE, IN_EFFECT, PROCESS, SECOND, Host, hosts_of, start_all, wait_for_first_quorum
 
 ADDRESS = f"{VIP}/16"
 SLOW_DISK = ["env", f"LD_PRELOAD={BIN}/../tests/libslow_sync.so", "SLOW_SYNC_MS=300"]
@@ -207,11 +207,14 @@ def two_groups() -> None:
             wait_until("the preferred node holds the address", lambda: holders() == [preferred])
             stranger.shell(f"ping -c 1 -W 5 {vip}")
             standby = second if preferred == "nodo1" else first
-            standby.seen = standby.log.stat().st_size
+            # The resource manager goes on, and must not depend on this process to find the holder in time.
+            standby.send(signal.SIGSTOP)
             first.shell("nft 'add table inet apart; add chain inet apart in { type filter hook input priority 0; }; add rule inet apart in udp dport 5405 drop;"
                         " add chain inet apart out { type filter hook output priority 0; }; add rule inet apart out udp dport 5405 drop'")
-            standby.wait_for("no longer waits")
-            time.sleep(1)
+            standby.wait_for("lease has ended")
+            time.sleep(3)
+            os.kill(lab.pid_of(standby.name, PROCESS), signal.SIGCONT)
+            standby.wait_for("another host holds")
             expect(holders() == [preferred] and b"started on" not in standby.log.read_bytes()[standby.seen:], "the other node does not start the address")
             lab.lab("partition", "1:2")
             wait_until("both nodes hold the address", lambda: len(holders()) == 2)

@@ -90,7 +90,7 @@ def foreign_answer() -> None:
         ip(lab, "client", f"address add {VIP}/32 dev eth0")
         lab.lab("power-off", "nodo1")
         lab.wait_owner("nodo2")
-        expect("no longer waits" in shell(lab, "nodo2", "cat /var/log/relevo/resmgrd.log"), "an unrelated host delays the failover, and the log reports it")
+        expect("lease has ended" in shell(lab, "nodo2", "cat /var/log/relevo/resmgrd.log"), "an unrelated host delays the failover, and the log reports it")
         expect_no_failure(lab, "nodo2")
 
 

@@ -113,6 +113,29 @@ TEST_CASE("a host that never stops answering delays the start only until the lif
   CHECK(node.notes[1].message.is(msg::resmgrd::leftover_remains));
 }
 
+TEST_CASE("with relevo run, no start passes while a host answers, however often it is planned again") {
+  const auto seed = GENERATE(range(1U, 21U));
+  CAPTURE(seed);
+  Takeover node;
+  node.rng = Rng(seed);
+  node.is_lossy = true;
+  node.core.probe_every_start();
+  const auto target = numbered_target(1);
+  const auto until = node.now + 30s;
+  node.copies[target] = {first_host, until};
+  node.core.on_loss(node.now + 4s);
+  node.run_for(std::chrono::milliseconds(node.rng.below(8000)));
+  while (node.started.empty() && node.now < until + 1min) {
+    if (node.waiting.empty()) node.order_start(target);
+    node.run_for(std::chrono::milliseconds(1 + node.rng.below(300)));
+  }
+  CHECK(node.cancelled.contains(target));
+  CHECK(node.started.at(target) >= until);
+  CHECK(node.started.at(target) < until + 2s);
+  node.run_for(2s);
+  CHECK(!node.core.next_deadline());
+}
+
 TEST_CASE("probes do not count if they were not sent, or if an answer or a loss follows") {
   Takeover node;
   const auto target = numbered_target(1);
