@@ -19,7 +19,7 @@ constexpr Duration shortest_wait = 1s;
 
 void Leftovers::on_loss(Instant expiry) {
   expiry_ = std::max(expiry_.value_or(expiry), expiry);
-  is_reported_ = false;
+  is_reported_ = has_warned_ = false;
   // Rule 3.
   std::erase_if(watches_, [](const auto& entry) { return entry.second.is_free && !entry.second.has_start; });
   for (auto& [target, watch] : watches_) watch = {.holder = std::nullopt, .has_start = watch.has_start};
@@ -37,7 +37,10 @@ void Leftovers::end_start(const Target& target) {
 }
 
 void Leftovers::on_unsent(const Target& target) {
-  if (const auto found = watches_.find(target); found != watches_.end()) found->second.unanswered = 0;
+  const auto found = watches_.find(target);
+  if (found == watches_.end()) return;
+  found->second.unanswered = 0;
+  found->second.is_unsent = true;
 }
 
 void Leftovers::on_answer(const Target& target, const Mac& sender) {
@@ -55,7 +58,7 @@ void Leftovers::on_answer(const Target& target, const Mac& sender) {
 
 Leftovers::Output Leftovers::step(Instant now) {
   Output out;
-  // Rule 4. The wait begins here, so that a pause of this process before the first probe cannot use it up.
+  // Rule 4.
   if (std::exchange(has_new_start_, false)) expiry_ = std::max(expiry_.value_or(now), now + shortest_wait);
   if (expiry_ && now >= *expiry_) expire(out);
   if (now < next_round_) return out;
@@ -77,6 +80,7 @@ void Leftovers::probe(const Target& target, Watch& watch, Output& out) {
   if (watch.has_start && watch.holder && watch.unanswered == 0 && !std::exchange(is_reported_, true))
     out.notes.push_back({Level::notice, msg::resmgrd::awaiting_leftover(ip_text(target.ip), mac_text(*watch.holder))});
   ++watch.unanswered;
+  watch.is_unsent = false;
   out.probes.push_back({target, watch.holder});
 }
 
@@ -86,9 +90,11 @@ void Leftovers::expire(Output& out) {
   for (const auto& [target, watch] : std::exchange(watches_, {})) {
     if (watch.is_free) continue;
     out.has_freed = true;
-    if (!watch.has_start || !watch.holder) continue;
+    // Rule 4. A start on a broken interface must run, because its failure moves the address to another node.
+    const bool needs_more_probes = probes_every_start_ && !watch.is_unsent;
+    if (!watch.has_start || (!watch.holder && !needs_more_probes)) continue;
     out.to_cancel.insert(target);
-    if (out.notes.empty())
+    if (watch.holder && !std::exchange(has_warned_, true))
       out.notes.push_back(
           {Level::warning, msg::resmgrd::leftover_remains(ip_text(target.ip), mac_text(*watch.holder))});
   }

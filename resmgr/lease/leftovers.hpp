@@ -8,7 +8,7 @@
 //    must not be able to prevent the failover. The DC then decides again, because it may have learned of that host.
 // 3. Each further loss discards all results, because that node may have started an address since.
 // 4. The nodes of `relevo run` can be separated and still serve the same network. Each of their starts therefore has a
-//    wait of its own, however long ago the loss was.
+//    wait of its own, however long ago the loss was, and is cancelled unless the probes show that the address is free.
 #pragma once
 
 #include <compare>
@@ -42,7 +42,7 @@ class Leftovers {
   /// The result of a step.
   struct Output {
     std::vector<Probe> probes;
-    std::set<Target> to_cancel;  ///< the starts for which another host still answers
+    std::set<Target> to_cancel;  ///< the starts whose address another host may still have
     Notes notes;
     bool has_freed = false;  ///< is_held() has become false for a target
   };
@@ -81,6 +81,7 @@ class Leftovers {
     /// Probes are counted instead of time, so that a pause of this process does not look like silence.
     unsigned unanswered = 0;
     bool has_start = false, is_free = false;
+    bool is_unsent = false;  ///< the last probe could not be sent
   };
 
   void probe(const Target& target, Watch& watch, Output& out);
@@ -89,7 +90,7 @@ class Leftovers {
   std::map<Target, Watch> watches_;
   std::optional<Instant> expiry_;
   Instant next_round_;
-  bool is_reported_ = false;
+  bool is_reported_ = false, has_warned_ = false;
   bool probes_every_start_ = false, has_new_start_ = false;
 };
 

@@ -130,10 +130,37 @@ TEST_CASE("with relevo run, no start passes while a host answers, however often 
     node.run_for(std::chrono::milliseconds(1 + node.rng.below(300)));
   }
   CHECK(node.cancelled.contains(target));
+  CHECK(node.notes.size() == 2);
   CHECK(node.started.at(target) >= until);
   CHECK(node.started.at(target) < until + 2s);
   node.run_for(2s);
   CHECK(!node.core.next_deadline());
+}
+
+TEST_CASE("with relevo run, a start that has not been probed is cancelled") {
+  Takeover node;
+  node.core.probe_every_start();
+  constexpr unsigned count = Leftovers::probes_per_round + 50;
+  for (unsigned number = 0; number < count; ++number) {
+    node.copies[numbered_target(number)] = {first_host, Instant::max()};
+    node.order_start(numbered_target(number));
+  }
+  node.run_for(1min);
+  CHECK(node.started.empty());
+  CHECK(node.cancelled.size() == count);
+}
+
+TEST_CASE("with relevo run, a start passes after its wait if the interface cannot send") {
+  Takeover node;
+  node.core.probe_every_start();
+  const auto target = numbered_target(1);
+  node.order_start(target);
+  for (int round = 0; round < 100; ++round) {
+    node.run_for(20ms);
+    node.core.on_unsent(target);
+  }
+  CHECK(node.started.size() == 1);
+  CHECK(node.cancelled.empty());
 }
 
 TEST_CASE("probes do not count if they were not sent, or if an answer or a loss follows") {
