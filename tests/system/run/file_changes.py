@@ -207,7 +207,7 @@ def two_groups() -> None:
             wait_until("the preferred node holds the address", lambda: holders() == [preferred])
             stranger.shell(f"ping -c 1 -W 5 {vip}")
             standby = second if preferred == "nodo1" else first
-            # The resource manager goes on, and must not depend on this process to find the holder in time.
+            # Pause `relevo run`, so that it cannot mark the address as taken. The resource manager must still not start the address.
             standby.send(signal.SIGSTOP)
             first.shell("nft 'add table inet apart; add chain inet apart in { type filter hook input priority 0; }; add rule inet apart in udp dport 5405 drop;"
                         " add chain inet apart out { type filter hook output priority 0; }; add rule inet apart out udp dport 5405 drop'")
