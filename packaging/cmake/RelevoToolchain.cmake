@@ -91,7 +91,12 @@ if(CCACHE_PROGRAM AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
 endif()
 find_program(MOLD_PROGRAM mold)
 if(MOLD_PROGRAM AND NOT RELEVO_FUZZ AND NOT CMAKE_CROSSCOMPILING)  # a cross compiler does not find it
-  set(CMAKE_LINKER_TYPE MOLD)
+  # Some versions of mold, such as that of Debian 13, cannot read the linker scripts that GCC 16 adds to every program.
+  include(CheckLinkerFlag)
+  check_linker_flag(C -fuse-ld=mold RELEVO_MOLD_WORKS)
+  if(RELEVO_MOLD_WORKS)
+    set(CMAKE_LINKER_TYPE MOLD)
+  endif()
 endif()
 add_link_options(LINKER:--gc-sections)  # a program uses few of the JSON members that common/message compiles
 add_compile_definitions(RELEVO_INTERNAL)  # hides what common/base/result.hpp offers only to users of the client library

@@ -173,8 +173,8 @@ STEPS_WITH_INPUTS = [
 
     # These steps build and test everything on a new system, so they cannot be shorter.
     *(Step(f"platforms.{suite}", f"make check-platforms SUITES={suite}", limit_minutes=180,
-           inputs=(*TOOLCHAIN, "packaging/dependencies.*", "packaging/debian/control", "packaging/debian/rules", "tests/platforms/run",
-                   "tests/platforms/enter")) for suite in ("bookworm", "trixie")),
+           inputs=(*TOOLCHAIN, "packaging/dependencies.*", "packaging/debian/control", "packaging/debian/rules", "packaging/toolchain.sh",
+                   "tests/platforms/run", "tests/platforms/enter")) for suite in ("bookworm", "trixie")),
 ]
 
 
