@@ -53,7 +53,8 @@ MAY_READ_MEMBERSHIP = {"resmgr/cib/node_membership.cpp"}
 READS_MEMBERSHIP = re.compile(r'\battribute(?:_or)?\([^"]*"(?:in_ccm|crmd|join)"|@(?:in_ccm|crmd|join)\b')
 
 # Debian 13 has Catch2 3. The exceptions are its own names and those that tests/support/catch2_v3 adds.
-UNPORTABLE_CATCH_NAME = re.compile(r"\bCatch::(?!(?:Approx|Contains|EndsWith|Equals|Generators|Matchers|StartsWith)\b)\w+")
+# Its Matchers::Contains does not accept a string.
+UNPORTABLE_CATCH_NAME = re.compile(r"\bCatch::(?:Matchers::Contains\b|(?!(?:Approx|Contains|EndsWith|Equals|Generators|Matchers|StartsWith)\b)\w+)")
 
 # Pattern, where it is allowed, what to use instead.
 BANNED = [
@@ -110,7 +111,7 @@ def check_file(path, text):
             if path.endswith(".hpp") and path not in MAY_INCLUDE_JSON and re.match(r'\s*#include [<"]nlohmann/json\.hpp', line):
                 yield number, "a header may not include nlohmann/json.hpp: use json_fwd.hpp, and move the code to a .cpp file"
         elif found := UNPORTABLE_CATCH_NAME.search(code_only(line)):
-            yield number, f"Catch2 3 may lack '{found.group(0)}': take it from Catch::Matchers or Catch::Generators"
+            yield number, f"Catch2 3 may lack '{found.group(0)}': use Catch::Contains for a substring, and take other names from Catch::Matchers or Catch::Generators"
 
 
 def check_tree(root):

@@ -14,7 +14,7 @@
 namespace relevo::doctor {
 namespace {
 
-using Catch::Matchers::Contains;
+using Catch::Contains;
 using takeover::Verdict;
 
 /// Two equal nodes, and the service `shop` with the resource `web`. The standby has passed its checks and a start.

@@ -175,8 +175,8 @@ TEST_CASE("A host exports the expiry of its own certificates") {
   pair.append_attribute("value") = "c,A,/tls/a%22.pem,aa,1,1800000000 c,removed,/tls/b.pem,bb,1,2";
   CHECK(render(scrape).find("resource_certificate") == std::string::npos);
   scrape.local_node = "n3";
-  CHECK_THAT(render(scrape), Catch::Matchers::Contains(R"(resource="A",path="/tls/a\".pem"} 1800000000)") &&
-                                 !Catch::Matchers::Contains("b.pem"));
+  CHECK_THAT(render(scrape),
+             Catch::Contains(R"(resource="A",path="/tls/a\".pem"} 1800000000)") && !Catch::Contains("b.pem"));
 }
 
 TEST_CASE("Only a cluster with a witness has witness series") {
