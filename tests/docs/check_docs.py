@@ -113,8 +113,7 @@ def misspellings(*files: Path) -> Iterator[str]:
     lines = [line for file in files for line in (page_lines(file) if file.suffix == ".md" else messages(file))]
     with tempfile.TemporaryDirectory() as directory:
         Path(directory, "english.txt").write_text("".join(f"{text}\n" for _, text in lines), encoding="utf-8")
-        # UpToDate is a disk state of DRBD.
-        done = subprocess.run(["codespell", "--ignore-words-list=uptodate", "english.txt"], cwd=directory, text=True, capture_output=True, check=False)
+        done = subprocess.run(["codespell", "english.txt"], cwd=directory, text=True, capture_output=True, check=False)
     findings = re.findall(r"^english\.txt:(\d+): (.*)", done.stdout, re.M)
     for number, correction in findings:
         yield f"{lines[int(number) - 1][0]}: {correction}"
