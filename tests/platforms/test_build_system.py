@@ -50,13 +50,19 @@ class Configuration(InTemporaryDirectory):
         override = self.write("old.cmake", "set(CMAKE_CXX_COMPILER_ID GNU)\nset(CMAKE_CXX_COMPILER_VERSION 15.2.0)\n")
         self.assert_refused(f"-DCMAKE_PROJECT_INCLUDE={override}", "needs GCC 16 or later, but found version 15.2.0")
 
-    def test_the_default_linker_replaces_a_mold_that_cannot_link(self) -> None:
-        mold = self.write("bin/ld.mold", "#!/bin/sh\nexit 1\n")
+    def links_with_mold(self, script: str) -> bool:
+        mold = self.write("bin/ld.mold", f"#!/bin/sh\n{script}\n")
         mold.chmod(0o755)
         with unittest.mock.patch.dict(os.environ, PATH=f"{mold.parent}:{os.environ['PATH']}"):
             done = self.configure(SOURCE, f"-DMOLD_PROGRAM={mold}", "-DRELEVO_TESTS=OFF")
         self.assertEqual(done.returncode, 0, done.stdout)
-        self.assertNotIn("-fuse-ld=mold", (self.directory / "build/build.ninja").read_text(encoding="utf-8"))
+        return "-fuse-ld=mold" in (self.directory / "build/build.ninja").read_text(encoding="utf-8")
+
+    def test_a_mold_that_can_link_is_used(self) -> None:
+        self.assertTrue(self.links_with_mold('exec ld "$@"'))
+
+    def test_the_default_linker_replaces_a_mold_that_cannot_link(self) -> None:
+        self.assertFalse(self.links_with_mold("exit 1"))
 
     def test_the_product_needs_nothing_from_the_tests_directory(self) -> None:
         source = self.directory / "source"
