@@ -81,7 +81,7 @@ def step_environment(build: Path, source: Path) -> dict[str, str]:
             "PYTHONPATH": ":".join(str(source / directory) for directory in PYTHON_PATH)}
 
 
-def run_step(step: Step, command: str, source: Path, environment: dict[str, str], log: Path, is_alone: Callable[[], bool]) -> tuple[str, str]:
+def run_step(step: Step, command: str, source: Path, environment: dict[str, str], log: Path, has_time: Callable[[], bool]) -> tuple[str, str]:
     """Returns the result of a step and the reason for it."""
     is_idle = step.processors == IDLE_TIME
     with log.open("w", encoding="utf-8") as output:
@@ -97,7 +97,7 @@ def run_step(step: Step, command: str, source: Path, environment: dict[str, str]
     while remaining > 0 and not received_signals and process.poll() is None:
         time.sleep(POLL_SECONDS)
         # The other steps may leave no idle time for hours.
-        if not is_idle or is_alone():
+        if not is_idle or has_time():
             remaining -= POLL_SECONDS
     status = process.poll()
     stop(process)

@@ -33,15 +33,23 @@ def fits(step: Step, active: list[Step], processors: float) -> bool:
     return sum(shares) + min(step.processors, processors) <= processors + 1e-9  # thirds are not exact
 
 
+def fills_a_gap(step: Step, active: list[Step], processors: float) -> bool:
+    """Once only steps without a deadline run, each processor can take one of them."""
+    return all(one.processors == IDLE_TIME for one in (step, *active)) and len(active) + 1 <= processors
+
+
 def startable(pending: list[Step], running: list[Step], processors: float) -> list[Step]:
     """Returns the pending steps that can start now. A later step may overtake one that does not fit."""
     started: list[Step] = []
     unfinished = {step.name for step in pending + running}
-    for step in pending:
-        active = running + started
-        is_series_busy = step.series and any(other.series == step.series for other in active)
-        if step.prerequisite not in unfinished and not is_series_busy and fits(step, active, processors):
-            started.append(step)
+    waiting = [step for step in pending if step.prerequisite not in unfinished]
+    for has_room in (fits, fills_a_gap):
+        for step in waiting.copy():
+            active = running + started
+            is_series_busy = step.series and any(other.series == step.series for other in active)
+            if not is_series_busy and has_room(step, active, processors):
+                started.append(step)
+                waiting.remove(step)
     return started
 
 

@@ -21,7 +21,7 @@ from typing import Any
 from execution import SOURCE, command_for, exclusive_run, received_signals, run_step, step_environment
 from records import (DURATIONS, MEASURED, PASSED_INPUTS, digest_of, digest_of_inputs, git, read_durations, read_table, seconds_of,
                      update_table)
-from schedule import Step, in_start_order, scheduled_seconds, startable
+from schedule import IDLE_TIME, Step, in_start_order, scheduled_seconds, startable
 from steps import REFERENCE_PROCESSORS, all_steps
 
 NOT_PROGRAMS = (":!docs", ":!tests", ":!.ci", ":!*.md")  # pathspecs of Git
@@ -120,7 +120,7 @@ class Gate:
         def attempt(step: Step, log: Path) -> Record:
             date, started = datetime.datetime.now().astimezone().isoformat(timespec="seconds"), time.monotonic()
             result, reason = run_step(step, command_for(step, self.build), self.source, step_environment(self.build, self.source),
-                                      log, lambda: len(running) == 1)
+                                      log, lambda: all(other.processors == IDLE_TIME for other in running.copy().values()))
             return {"result": result, "reason": reason, "seconds": round(time.monotonic() - started), "date": date, "log": log.name,
                     "processors": processors}
 

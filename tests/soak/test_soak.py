@@ -113,10 +113,14 @@ class Runner(Checkout):
                  for own, other in (("a", "b"), ("b", "a"))]
         self.assertEqual(self.soak(steps, "--jobs", "1"), (0, "2 passed, 0 failed, 0 skipped"))
 
-    def test_the_limit_of_a_step_on_idle_time_runs_only_while_it_is_alone(self) -> None:
+    def test_the_limit_of_a_step_on_idle_time_runs_only_after_the_steps_with_deadlines(self) -> None:
         self.soak([Step("lab", "sleep 2", BUSY_LAB), Step("endless", "sleep 600", IDLE_TIME, limit_minutes=0.002)])
         self.assertEqual(self.outcomes(), ["passed", "failed"])
         self.assertGreaterEqual(self.results()["steps"]["endless"]["failed_attempts"][0]["seconds"], 1)
+
+    def test_two_steps_on_idle_time_reach_their_limits_together(self) -> None:
+        self.soak([Step(name, "sleep 600", IDLE_TIME, limit_minutes=0.002) for name in ("first", "second")], "--jobs", "2")
+        self.assertEqual(self.outcomes(), ["failed", "failed"])
 
     def test_a_failed_step_is_repeated_alone_and_both_results_are_kept(self) -> None:
         flaky = [counted(name, f"[ -e build/{name} ] && mkdir build/alone && sleep 0.3 && rmdir build/alone || ! touch build/{name}",
@@ -251,6 +255,11 @@ class Schedule(unittest.TestCase):
 
     def test_one_step_at_a_time_uses_the_idle_time(self) -> None:
         self.assertEqual(self.started([IDLE_TIME, IDLE_TIME, 2], []), [IDLE_TIME, 2])
+
+    def test_steps_without_a_deadline_use_all_processors_after_the_others(self) -> None:
+        self.assertEqual(self.started([IDLE_TIME] * 3, [IDLE_TIME]), [IDLE_TIME])
+        self.assertEqual(self.started([IDLE_TIME] * 3, [IDLE_TIME, 0.25]), [])
+        self.assertEqual(self.started([IDLE_TIME] * 3, [], 0), [IDLE_TIME])
 
     def test_a_step_that_needs_the_whole_machine_runs_alone(self) -> None:
         self.assertEqual(self.started([WHOLE_MACHINE], [IDLE_TIME]), [])
