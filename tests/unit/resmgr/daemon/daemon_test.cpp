@@ -156,9 +156,11 @@ TEST_CASE("restart: the record of a killed agent stays until its process group i
   auto spec = shell("exec sleep 60");
   spec.timeout = std::chrono::milliseconds(1);
   const auto child = records.run(loop, spec, [&](const io::ChildResult&) { loop.stop(); });
+  // Under QEMU, posix_spawn() returns before the child has created its group.
+  for (int attempt = 0; attempt < 2000 && ::getpgid(child->pid()) != child->pid(); ++attempt) ::usleep(10'000);
   // This member of the group stays there after SIGKILL, until the test reaps it.
   const auto member = ::fork();
-  if (member == 0) ::_exit(::pause());
+  if (member == 0) ::_exit(static_cast<int>(::sleep(60)));
   REQUIRE(::setpgid(member, child->pid()) == 0);
   loop.run();
   CHECK(killed.has_processes("db"));
