@@ -30,6 +30,18 @@ io::ChildResult run(io::ChildSpec spec) {
   return *result;
 }
 
+/// Delays the timeout until the script has created the file $READY. The timers fire only while the loop runs.
+io::ChildResult run_when_ready(io::ChildSpec spec) {
+  const Scratch dir;
+  spec.environment["READY"] = dir / "ready";
+  io::Loop loop;
+  std::optional<io::ChildResult> result;
+  const auto child = io::Child::run(loop, std::move(spec), [&](io::ChildResult ended) { result = std::move(ended); });
+  for (int attempt = 0; attempt < 2000 && !io::read_file(dir / "ready"); ++attempt) ::usleep(10'000);
+  REQUIRE(run_until(loop, [&] { return result.has_value(); }));
+  return std::move(result).value_or(io::ChildResult());
+}
+
 /// A zombie counts as gone: it runs no code. Waits a little, since a signal takes its time.
 bool gone(pid_t pid) {
   for (int i = 0; i < 500; ++i) {
@@ -75,10 +87,10 @@ TEST_CASE("child: a program that cannot be run is told apart from one that faile
 
 TEST_CASE("child: the time-out ends the grandchildren too", "[io]") {
   // The child ignores TERM, and so does its own child: only KILL to the group ends them.
-  auto spec = shell("trap '' TERM; sh -c 'trap \"\" TERM; echo $$; sleep 60; sleep 60' & wait; sleep 60");
+  auto spec = shell("trap '' TERM; sh -c 'trap \"\" TERM; echo $$; : >$READY; sleep 60; sleep 60' & wait; sleep 60");
   spec.timeout = 200ms;
   spec.grace = 100ms;
-  const auto result = run(spec);
+  const auto result = run_when_ready(spec);
   CHECK(result.timed_out);
   CHECK(result.signal == SIGKILL);
   CHECK(result.run_time >= 300ms);
@@ -89,10 +101,10 @@ TEST_CASE("child: the time-out ends the grandchildren too", "[io]") {
 }
 
 TEST_CASE("child: TERM alone is enough for one that obeys, and what it leaves in its group dies", "[io]") {
-  auto spec = shell("sh -c 'trap \"\" TERM; echo $$; sleep 60; sleep 60' & trap 'exit 5' TERM; wait");
+  auto spec = shell("trap 'exit 5' TERM; sh -c 'trap \"\" TERM; echo $$; : >$READY; sleep 60; sleep 60' & wait");
   spec.timeout = 200ms;
   spec.grace = 10s;
-  const auto result = run(spec);
+  const auto result = run_when_ready(spec);
   CHECK(result.timed_out);
   CHECK(result.exit_code == 5);
   CHECK(result.run_time < 3s);
@@ -179,7 +191,7 @@ TEST_CASE("run_and_wait: large input and output pass without a deadlock", "[io]"
 
 TEST_CASE("run_and_wait: the time-out kills, a missing program is an error", "[io]") {
   auto spec = shell("trap '' TERM; sleep 60; sleep 60");
-  spec.timeout = 100ms;
+  spec.timeout = 1s;  // an emulated shell needs time to set its trap
   spec.grace = 50ms;
   const auto result = io::run_and_wait(spec);
   CHECK(result.timed_out);
