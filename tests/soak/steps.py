@@ -167,8 +167,9 @@ STEPS_WITH_INPUTS = [
          "tests/system/containers/run", "tests/system/run/image*.py"),
     dist("vagrant", "python3 tests/guests/vagrant_up.py", 2, "packaging/vagrant", "tests/guests/vagrant_*.py"),
     dist("selinux", "python3 tests/guests/portable.py selinux", 1, "packaging/selinux", "packaging/setup-host", "tests/guests/portable.py"),
-    # The guest needs the packages and one suite of the unit tests.
-    dist("arm64", "sh -ec 'make dist; tests/platforms/arm64_unit_tests; python3 tests/guests/portable.py arm64'", 2, *TOOLCHAIN, "packaging/dist/arm64*",
+    # The guest needs the packages and one suite of the unit tests. It runs before the other suites, which take longer.
+    dist("arm64", "sh -ec 'make dist; tests/platforms/arm64_unit_tests --build-only; python3 tests/guests/portable.py arm64; "
+                  "tests/platforms/arm64_unit_tests'", 2, *TOOLCHAIN, "packaging/dist/arm64*",
          "tests/platforms/arm64_unit_tests", "tests/guests/arm64_image.py", "tests/guests/portable.py", limit_minutes=180),
 
     # These steps build and test everything on a new system, so they cannot be shorter.
