@@ -165,7 +165,9 @@ TEST_CASE("restart: the record of a killed agent stays until its process group i
   loop.run();
   CHECK(killed.has_processes("db"));
   CHECK_FALSE(fs::is_empty(directory.agents));
-  ::waitpid(member, nullptr, 0);
+  int status = 0;
+  ::waitpid(member, &status, 0);
+  CHECK(WIFSIGNALED(status));
   REQUIRE(killed.has_processes("db"));
   killed.on_gone([&] { loop.stop(); });
   loop.run();
