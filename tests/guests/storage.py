@@ -84,6 +84,16 @@ class Services:
         changes = sorted(before ^ self.last_operations())
         expect(not changes and self.all_run_on(self.active), f"{event} stops nothing on {self.active.name} {changes or ''}")
 
+    @contextlib.contextmanager
+    def managing_only(self, group: str) -> Iterator[None]:
+        others = " ".join(other for other in self.groups if other != group)
+        if others:
+            self.active.sh(f"relevo resource unmanage {others}")
+        yield
+        if others:
+            self.active.sh(f"relevo resource manage {others}")
+        wait_until_idle(self.active)
+
     def survive_loss_of(self, guest: Guest) -> None:
         survivor = self.cluster.peer_of(guest)
         wait_for_node(survivor, guest, online="false", unclean="false")
@@ -180,10 +190,20 @@ FAULTS: list[Callable[[Services], Guest | None]] = [standby, clean_reboot, activ
 
 
 def check_doctor(services: Services) -> None:
-    """The checks of the hosts and the network measure time, so their results on an emulated processor do not count."""
-    output = services.active.run("relevo doctor --json 2>/dev/null").stdout
-    problems = [check for _, check in problems_in(output) if not check.startswith(("hosts.", "network."))]
+    """The checks of the hosts and the network measure time, so their results on an emulated processor do not count.
+
+    On such a processor, validating all groups together takes about as long as the command waits. The takeover checks skip
+    unmanaged resources, so they run for one group at a time.
+    """
+    guest = services.active
+    output = guest.run("relevo doctor --json 2>/dev/null").stdout
+    problems = [check for _, check in problems_in(output) if not check.startswith(("hosts.", "network.", "takeover."))]
     expect('"storage.drbd"' in output and not problems, f"relevo doctor is silent {problems or ''}")
+    for group in services.groups:
+        with services.managing_only(group):
+            output = guest.run("relevo doctor --only takeover --json 2>/dev/null").stdout
+        problems = [check for _, check in problems_in(output)]
+        expect('"takeover.validate"' in output and not problems, f"the takeover checks of {group} are silent {problems or ''}")
 
 
 def test() -> None:
