@@ -192,12 +192,13 @@ FAULTS: list[Callable[[Services], Guest | None]] = [standby, clean_reboot, activ
 def check_doctor(services: Services) -> None:
     """The checks of the hosts and the network measure time, so their results on an emulated processor do not count.
 
-    On such a processor, validating all groups together takes about as long as the command waits. The takeover checks skip
-    unmanaged resources, so they run for one group at a time.
+    On such a processor, validating all groups together takes about as long as the command waits, so that call may
+    reach its time limit. The takeover checks skip unmanaged resources, and must finish for one group at a time.
     """
     guest = services.active
     output = guest.run("relevo doctor --json 2>/dev/null").stdout
-    problems = [check for _, check in problems_in(output) if not check.startswith(("hosts.", "network.", "takeover."))]
+    finished = [one for one in json.loads(output)["findings"] if not one["evidence"].startswith("the time limit ended the checks of")]
+    problems = [check for _, check in problems_in(json.dumps({"findings": finished})) if not check.startswith(("hosts.", "network."))]
     expect('"storage.drbd"' in output and not problems, f"relevo doctor is silent {problems or ''}")
     for group in services.groups:
         with services.managing_only(group):
